@@ -30,7 +30,7 @@
  *     {@link apidrive.cluster.repair.SyncJob} finds the chunks that it missed, {@link apidrive.cluster.repair.HealJob}
  *     copies them, {@link apidrive.cluster.repair.HandoffJob} removes the surplus copies on other nodes, and
  *     {@link apidrive.cluster.release.PinCollectorJob} catches up on deletions.
- * <li>Freeing the space of a deleted file: {@link apidrive.directory.TrashCleanupJob} empties the trash. After the
+ * <li>Freeing the space of a deleted file: {@link apidrive.directory.files.trash.TrashCleanupJob} empties the trash. After the
  *     restore window, {@link apidrive.cluster.release.PinReleaseJob} releases the file's pins on all nodes, which
  *     frees the slots. {@link apidrive.chunk.postgres.DeferredDeleteJob} then deletes the bytes.
  * <li>Files on desktop members, in clouds, or erasure-coded: {@link apidrive.piece}.

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import apidrive.app.AdminAccess;
-import apidrive.app.keys.KeyReplacement;
-import apidrive.app.recovery.DirectoryRestore;
-import apidrive.app.recovery.DirectoryTool;
+import apidrive.backup.keys.AdminAccess;
+import apidrive.backup.keys.KeyReplacement;
+import apidrive.backup.recovery.DirectoryRestore;
+import apidrive.backup.recovery.DirectoryTool;
 import apidrive.cluster.status.Capacity;
 import apidrive.cluster.transport.OutgoingHttp;
 import apidrive.cluster.transport.PeerAddress;
@@ -25,17 +25,17 @@ import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.problem.Problem;
 import apidrive.common.text.LowerCase;
 import apidrive.common.text.UpperCase;
-import apidrive.directory.Change;
-import apidrive.directory.Directory;
-import apidrive.directory.EntryRows;
-import apidrive.directory.FileLookup;
-import apidrive.directory.FileRows;
-import apidrive.directory.LockRows;
-import apidrive.directory.PathLookup;
-import apidrive.directory.Trash;
-import apidrive.directory.log.ChangeTable;
-import apidrive.directory.s3.MultipartRows;
-import apidrive.directory.s3.PartRows;
+import apidrive.directory.files.change.Change;
+import apidrive.directory.files.change.Directory;
+import apidrive.directory.files.log.ChangeTable;
+import apidrive.directory.files.lookup.FileLookup;
+import apidrive.directory.files.lookup.PathLookup;
+import apidrive.directory.files.rows.EntryRows;
+import apidrive.directory.files.rows.FileRows;
+import apidrive.directory.files.rows.LockRows;
+import apidrive.directory.files.trash.Trash;
+import apidrive.directory.protocols.multipart.MultipartRows;
+import apidrive.directory.protocols.multipart.PartRows;
 import apidrive.drive.Services;
 import apidrive.http.route.Route;
 import apidrive.http.route.RouteTable;
@@ -55,7 +55,7 @@ import com.tngtech.archunit.lang.ArchRule;
 /** Which code may use which. */
 @AnalyzeClasses(packages = "apidrive", importOptions = ImportOption.DoNotIncludeTests.class)
 class PackagesTest {
-    private static final List<String> TOP_DOWN = List.of("app", "backup", "client", "legacy", "api", "http", "drive",
+    private static final List<String> TOP_DOWN = List.of("app", "backup", "postgres", "client", "legacy", "api", "http", "drive",
             "piece", "directory", "object", "cluster", "chunk", "parser", "common");
     private static final DescribedPredicate<JavaClass> PROTOCOLS_FOR_FILES =
             resideInAnyPackage(patterns(List.of("api.files", "api.s3", "api.dav", "api.sync", "legacy")))

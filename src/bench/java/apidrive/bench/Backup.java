@@ -10,6 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.server.Testbed;
+
 /** Measures a dump with Debian's {@code pg_dump}; the embedded PostgreSQL does not include that program. */
 final class Backup {
     private static final Path VERSIONS = Path.of("/usr/lib/postgresql");

@@ -4,6 +4,15 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 
+import apidrive.bench.measure.Machine;
+import apidrive.bench.network.NetworkHeal;
+import apidrive.bench.network.NetworkRetrievals;
+import apidrive.bench.network.NetworkStores;
+import apidrive.bench.network.NetworkSync;
+import apidrive.bench.office.Office;
+import apidrive.bench.server.Hosts;
+import apidrive.bench.server.NodeProcess;
+import apidrive.bench.server.Testbed;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

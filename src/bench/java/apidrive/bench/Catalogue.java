@@ -1,12 +1,30 @@
 package apidrive.bench;
 
-import static apidrive.bench.Entry.atLeast;
-import static apidrive.bench.Entry.comparedWith;
+import static apidrive.bench.measure.Entry.atLeast;
+import static apidrive.bench.measure.Entry.comparedWith;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
+import apidrive.bench.contender.BareInsert;
+import apidrive.bench.contender.BareSelect;
+import apidrive.bench.contender.FileRetrieve;
+import apidrive.bench.contender.FileStore;
+import apidrive.bench.contender.FileTransfer;
+import apidrive.bench.contender.NodeRetrieve;
+import apidrive.bench.contender.NodeStore;
+import apidrive.bench.contender.ObjectReaders;
+import apidrive.bench.contender.ObjectTransfer;
+import apidrive.bench.contender.WithConnectionCount;
+import apidrive.bench.measure.Entry;
+import apidrive.bench.server.FileHost;
+import apidrive.bench.server.ForeignServer;
+import apidrive.bench.server.Hosts;
+import apidrive.bench.server.NginxProcess;
+import apidrive.bench.server.NodeHost;
+import apidrive.bench.server.Testbed;
+import apidrive.bench.server.TomcatProcess;
 import apidrive.common.wire.ChunkId;
 
 /** Lists all contenders in table order, with their comparisons. Listing starts no server. */

@@ -5,6 +5,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 
+import apidrive.bench.server.Databases;
+import apidrive.bench.server.NodeHost;
+import apidrive.bench.server.NodeProcess;
+import apidrive.bench.server.Testbed;
 import apidrive.chunk.Lease;
 import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.common.sql.Database;

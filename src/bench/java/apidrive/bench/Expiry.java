@@ -1,10 +1,17 @@
 package apidrive.bench;
 
-import static apidrive.bench.Markdown.format;
+import static apidrive.bench.measure.Markdown.format;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+
+import apidrive.bench.contender.BackgroundLoad;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Seconds;
+import apidrive.bench.server.NodeHost;
+import apidrive.bench.server.NodeProcess;
+import apidrive.bench.server.Testbed;
 
 /**
  * Compares dropping expiry partitions with {@code DELETE} and {@code VACUUM} of a plain table that has the same bytes.

@@ -1,5 +1,11 @@
 package apidrive.bench;
 
+import apidrive.bench.contender.SmallChunks;
+import apidrive.bench.measure.Entry;
+import apidrive.bench.server.NodeHost;
+import apidrive.bench.server.Server;
+import apidrive.bench.server.Testbed;
+
 /** A node filled with small chunks, and its measurements. */
 final class FilledNode {
     final String database;

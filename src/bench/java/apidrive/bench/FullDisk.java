@@ -1,11 +1,21 @@
 package apidrive.bench;
 
-import static apidrive.bench.Markdown.format;
+import static apidrive.bench.measure.Markdown.format;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+
+import apidrive.bench.client.RandomBlock;
+import apidrive.bench.contender.BackgroundLoad;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Seconds;
+import apidrive.bench.server.Databases;
+import apidrive.bench.server.NodeHost;
+import apidrive.bench.server.NodeProcess;
+import apidrive.bench.server.SmallDisk;
+import apidrive.bench.server.Testbed;
 
 /** Measures expiry on a completely full disk, where freeing space matters most. */
 final class FullDisk implements Section {

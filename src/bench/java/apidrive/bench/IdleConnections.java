@@ -1,12 +1,23 @@
 package apidrive.bench;
 
-import static apidrive.bench.Markdown.atLeast;
-import static apidrive.bench.Markdown.format;
+import static apidrive.bench.measure.Markdown.atLeast;
+import static apidrive.bench.measure.Markdown.format;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+
+import apidrive.bench.client.HttpConnection;
+import apidrive.bench.contender.Contender;
+import apidrive.bench.contender.NodeStore;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Turn;
+import apidrive.bench.server.LiveHeap;
+import apidrive.bench.server.NodeHost;
+import apidrive.bench.server.NodeProcess;
+import apidrive.bench.server.Server;
+import apidrive.bench.server.Testbed;
 
 /** Measures the memory that idle connections use, and whether they slow other clients down. */
 final class IdleConnections implements Section {

@@ -3,6 +3,10 @@ package apidrive.bench;
 import java.net.URI;
 import java.util.List;
 
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Seconds;
+import apidrive.bench.server.Server;
+import apidrive.bench.server.Testbed;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 

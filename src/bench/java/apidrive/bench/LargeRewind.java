@@ -5,7 +5,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-import apidrive.bench.SpaceClient.Protocol;
+import apidrive.bench.client.HttpConnection;
+import apidrive.bench.client.SpaceClient;
+import apidrive.bench.client.SpaceClient.Protocol;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Seconds;
+import apidrive.bench.server.Testbed;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 

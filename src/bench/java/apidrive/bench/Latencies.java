@@ -1,13 +1,21 @@
 package apidrive.bench;
 
-import static apidrive.bench.Markdown.format;
-import static apidrive.bench.Markdown.spread;
+import static apidrive.bench.measure.Markdown.format;
+import static apidrive.bench.measure.Markdown.spread;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.bench.measure.Arrivals;
+import apidrive.bench.measure.Entry;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.OpenLoop;
+import apidrive.bench.measure.Statistics;
+import apidrive.bench.measure.Turn;
+import apidrive.bench.measure.WarmUp;
+import apidrive.bench.server.Testbed;
 import org.HdrHistogram.Histogram;
 
 /** Measures the latency of requests at arrival rates below a contender's peak. */

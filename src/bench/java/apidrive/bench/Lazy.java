@@ -3,15 +3,15 @@ package apidrive.bench;
 import java.util.concurrent.Callable;
 
 /** A value that is created on first use. Not thread-safe. */
-final class Lazy<T> {
+public final class Lazy<T> {
     private final Callable<T> factory;
     private T value;
 
-    Lazy(Callable<T> factory) {
+    public Lazy(Callable<T> factory) {
         this.factory = factory;
     }
 
-    T get() throws Exception {
+    public T get() throws Exception {
         if (value == null) {
             value = factory.call();
         }

@@ -1,9 +1,9 @@
 package apidrive.bench;
 
-import static apidrive.bench.Markdown.atLeast;
-import static apidrive.bench.Markdown.atMost;
-import static apidrive.bench.Markdown.format;
-import static apidrive.bench.Markdown.spread;
+import static apidrive.bench.measure.Markdown.atLeast;
+import static apidrive.bench.measure.Markdown.atMost;
+import static apidrive.bench.measure.Markdown.format;
+import static apidrive.bench.measure.Markdown.spread;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +13,16 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+
+import apidrive.bench.client.HttpConnection;
+import apidrive.bench.contender.BackgroundLoad;
+import apidrive.bench.measure.Entry;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Seconds;
+import apidrive.bench.measure.Statistics;
+import apidrive.bench.server.LiveHeap;
+import apidrive.bench.server.NodeProcess;
+import apidrive.bench.server.Testbed;
 
 /** Compares a node that has very many chunks with one that has a tenth of them, to show which costs grow. */
 final class ManyChunks implements Section {

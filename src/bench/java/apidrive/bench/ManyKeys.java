@@ -8,7 +8,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
 
-import apidrive.bench.SpaceClient.Protocol;
+import apidrive.bench.client.HttpConnection;
+import apidrive.bench.client.SpaceClient;
+import apidrive.bench.client.SpaceClient.Protocol;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Seconds;
+import apidrive.bench.measure.Statistics;
+import apidrive.bench.server.Testbed;
 
 /** Lists 1,000 keys from random places in a bucket of a million. The rows are inserted by SQL, and have no bytes. */
 record ManyKeys(Testbed testbed) implements Section {

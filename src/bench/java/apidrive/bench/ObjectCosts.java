@@ -1,8 +1,8 @@
 package apidrive.bench;
 
-import static apidrive.bench.Markdown.atMost;
-import static apidrive.bench.Markdown.format;
-import static apidrive.bench.Markdown.spread;
+import static apidrive.bench.measure.Markdown.atMost;
+import static apidrive.bench.measure.Markdown.format;
+import static apidrive.bench.measure.Markdown.spread;
 
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -15,6 +15,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+
+import apidrive.bench.client.HttpConnection;
+import apidrive.bench.client.RandomBlock;
+import apidrive.bench.contender.BackgroundLoad;
+import apidrive.bench.contender.ObjectTransfer;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Statistics;
+import apidrive.bench.server.LiveHeap;
+import apidrive.bench.server.NodeProcess;
+import apidrive.bench.server.Testbed;
 
 /** Measures a node's heap usage while it transfers a large object, and the time to the first byte. */
 final class ObjectCosts implements Section {

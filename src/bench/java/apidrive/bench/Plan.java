@@ -6,10 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import apidrive.bench.server.FileKind;
 import picocli.CommandLine.Option;
 
 /** The command-line options of a benchmark run. */
-final class Plan {
+public final class Plan {
     @Option(names = "--seconds", defaultValue = "5",
             description = "Length of one measurement. Default: ${DEFAULT-VALUE}")
     private int seconds;
@@ -84,23 +85,23 @@ final class Plan {
     @Option(names = "--list", description = "Prints the names of all available benchmarks and exits")
     private boolean list;
 
-    Duration turn() {
+    public Duration turn() {
         return Duration.ofSeconds(seconds);
     }
 
-    int rounds() {
+    public int rounds() {
         return rounds;
     }
 
-    Duration warmUp() {
+    public Duration warmUp() {
         return Duration.ofSeconds(warmUp);
     }
 
-    int clients() {
+    public int clients() {
         return clients;
     }
 
-    int chunks() {
+    public int chunks() {
         return chunks;
     }
 
@@ -112,7 +113,7 @@ final class Plan {
         return smallObjects;
     }
 
-    int objectMebibytes() {
+    public int objectMebibytes() {
         return objectMebibytes;
     }
 
@@ -132,19 +133,19 @@ final class Plan {
         return expiryChunks;
     }
 
-    int many() {
+    public int many() {
         return many;
     }
 
-    int networkChunks() {
+    public int networkChunks() {
         return networkChunks;
     }
 
-    int networkFileMebibytes() {
+    public int networkFileMebibytes() {
         return networkFileMebibytes;
     }
 
-    Duration officePhase() {
+    public Duration officePhase() {
         return Duration.ofSeconds(officeSeconds);
     }
 
@@ -165,16 +166,16 @@ final class Plan {
         return foreignPid;
     }
 
-    List<String> nodeOptions() {
+    public List<String> nodeOptions() {
         return nodeOptions;
     }
 
-    boolean wants(String name) {
+    public boolean wants(String name) {
         return only.matcher(name).find();
     }
 
     /** Returns the folder for profiles; null if profiling is off. */
-    Path profile() {
+    public Path profile() {
         return profile;
     }
 

@@ -1,14 +1,23 @@
 package apidrive.bench;
 
-import apidrive.bench.SpaceClient.Protocol;
-import apidrive.bench.SpaceTransfer.Body;
-import com.google.common.hash.Hashing;
-import com.google.common.hash.HashingInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.net.URLConnection;
 import java.util.List;
+
+import apidrive.bench.client.HttpConnection;
+import apidrive.bench.client.SpaceClient;
+import apidrive.bench.client.SpaceClient.Protocol;
+import apidrive.bench.contender.ObjectTransfer;
+import apidrive.bench.contender.SpaceTransfer.Body;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.server.LiveHeap;
+import apidrive.bench.server.NodeProcess;
+import apidrive.bench.server.Server;
+import apidrive.bench.server.Testbed;
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingInputStream;
 
 /** Stores and reads a file that is much larger than the node's heap, in one request of S3 and of WebDAV. */
 record ProtocolMemory(Testbed testbed, Plan plan) implements Section {

@@ -1,9 +1,17 @@
 package apidrive.bench;
 
-import apidrive.bench.SpaceClient.Protocol;
-import apidrive.bench.SpaceTransfer.Body;
 import java.util.ArrayList;
 import java.util.List;
+
+import apidrive.bench.client.SpaceClient;
+import apidrive.bench.client.SpaceClient.Protocol;
+import apidrive.bench.contender.ObjectTransfer;
+import apidrive.bench.contender.SpaceTransfer;
+import apidrive.bench.contender.SpaceTransfer.Body;
+import apidrive.bench.measure.Entry;
+import apidrive.bench.measure.RateTables;
+import apidrive.bench.measure.Rounds;
+import apidrive.bench.server.Testbed;
 
 /** Compares S3 and WebDAV with the native API, in one private space. */
 record ProtocolRates(Testbed testbed, Plan plan) implements Section {

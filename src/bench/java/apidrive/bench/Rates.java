@@ -2,6 +2,11 @@ package apidrive.bench;
 
 import java.util.List;
 
+import apidrive.bench.measure.Entry;
+import apidrive.bench.measure.RateTables;
+import apidrive.bench.measure.Rounds;
+import apidrive.bench.server.Testbed;
+
 /** Measures peak throughput: each client sends its next request as soon as the last one is answered. */
 final class Rates implements Section {
     private static final String PREFIX = "rates: ";

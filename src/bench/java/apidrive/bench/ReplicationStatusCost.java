@@ -1,11 +1,19 @@
 package apidrive.bench;
 
-import static apidrive.bench.Markdown.format;
-import static apidrive.bench.Markdown.spread;
+import static apidrive.bench.measure.Markdown.format;
+import static apidrive.bench.measure.Markdown.spread;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+
+import apidrive.bench.client.HttpConnection;
+import apidrive.bench.measure.Cpu;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Seconds;
+import apidrive.bench.server.LiveHeap;
+import apidrive.bench.server.Server;
+import apidrive.bench.server.Testbed;
 
 /** Measures computing the replication status of very many chunks: without hints, and with one for each chunk. */
 final class ReplicationStatusCost implements Section {

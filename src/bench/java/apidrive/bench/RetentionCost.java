@@ -1,6 +1,6 @@
 package apidrive.bench;
 
-import static apidrive.bench.Markdown.format;
+import static apidrive.bench.measure.Markdown.format;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -11,6 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.server.Databases;
+import apidrive.bench.server.NodeProcess;
+import apidrive.bench.server.Testbed;
 import apidrive.chunk.Lease;
 import apidrive.chunk.Put;
 import apidrive.chunk.postgres.PostgresChunkStore;

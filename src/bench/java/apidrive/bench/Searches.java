@@ -12,10 +12,17 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import apidrive.bench.SpaceClient.Protocol;
+import apidrive.bench.client.HttpConnection;
+import apidrive.bench.client.SpaceClient;
+import apidrive.bench.client.SpaceClient.Protocol;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Seconds;
+import apidrive.bench.measure.Statistics;
+import apidrive.bench.server.Databases;
+import apidrive.bench.server.Testbed;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.directory.search.words.Lexemes;
+import apidrive.directory.files.index.words.Lexemes;
 
 /**
  * Searches a million names and 100,000 documents. Their words follow Zipf's law, as in real text. The entries are

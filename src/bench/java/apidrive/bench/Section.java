@@ -3,7 +3,7 @@ package apidrive.bench;
 import java.util.List;
 
 /** A part of the report. */
-interface Section {
+public interface Section {
     /** Returns the names of its benchmarks, as {@code section: what}; {@code --only} selects among them. */
     List<String> names();
 

@@ -1,13 +1,20 @@
 package apidrive.bench;
 
-import static apidrive.bench.Markdown.atMost;
-import static apidrive.bench.Markdown.format;
-import static apidrive.bench.Markdown.spread;
+import static apidrive.bench.measure.Markdown.atMost;
+import static apidrive.bench.measure.Markdown.format;
+import static apidrive.bench.measure.Markdown.spread;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Statistics;
+import apidrive.bench.server.Hosts;
+import apidrive.bench.server.NodeProcess;
+import apidrive.bench.server.Server;
+import apidrive.bench.server.Testbed;
 
 /** Measures a node's database size, start time and memory. */
 final class Sizes implements Section {

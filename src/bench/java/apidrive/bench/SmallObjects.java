@@ -1,8 +1,8 @@
 package apidrive.bench;
 
-import static apidrive.bench.Markdown.atLeast;
-import static apidrive.bench.Markdown.atMost;
-import static apidrive.bench.Markdown.format;
+import static apidrive.bench.measure.Markdown.atLeast;
+import static apidrive.bench.measure.Markdown.atMost;
+import static apidrive.bench.measure.Markdown.format;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +12,20 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import apidrive.bench.client.HttpConnection;
+import apidrive.bench.contender.NumberedRequests;
+import apidrive.bench.contender.ObjectTransfer;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Seconds;
+import apidrive.bench.measure.WarmUp;
+import apidrive.bench.server.FileKind;
+import apidrive.bench.server.FileServer;
+import apidrive.bench.server.FileServerProcess;
+import apidrive.bench.server.ForeignServer;
+import apidrive.bench.server.NodeProcess;
+import apidrive.bench.server.Server;
+import apidrive.bench.server.Testbed;
 
 /** Measures creating many small files (compared with file servers), listing them, and deleting a large object. */
 final class SmallObjects implements Section {

@@ -17,20 +17,25 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
+import apidrive.bench.client.HttpConnection;
+import apidrive.bench.client.SpaceClient;
+import apidrive.bench.measure.Cpu;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.server.Testbed;
 import apidrive.common.sql.Database;
-import apidrive.directory.account.Account;
-import apidrive.directory.account.Accounts;
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Credential;
-import apidrive.directory.account.Credentials;
-import apidrive.directory.account.Members;
+import apidrive.directory.base.identity.Account;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.people.account.Accounts;
+import apidrive.directory.people.account.Members;
+import apidrive.directory.people.credential.Credential;
+import apidrive.directory.people.credential.Credentials;
 import com.zaxxer.hikari.HikariDataSource;
 
 /**
  * What sync apps cost: the listings after one change in a large tree, and many apps that wait for a change. Each of
  * these has an account of its own, and is in a group with nine others.
  */
-record SyncApps(Testbed testbed) implements Section {
+public record SyncApps(Testbed testbed) implements Section {
     private static final String DATABASE = "bench_sync";
     private static final int APPS = 1_000;
     private static final int GROUP_SIZE = 10;
@@ -40,9 +45,9 @@ record SyncApps(Testbed testbed) implements Section {
     private static final int MAX_FOLD_SECONDS = 300;
     private static final String UNCOUNTED = "SELECT count(*) FROM directory.changed_entry";
     private static final double TARGET_CORES = 0.1;
-    static final String FILES = "/remote.php/dav/files/";
+    public static final String FILES = "/remote.php/dav/files/";
     private static final String USER = "/ocs/v1.php/cloud/user?format=json";
-    static final byte[] ONLY_TAG = """
+    public static final byte[] ONLY_TAG = """
             <d:propfind xmlns:d="DAV:"><d:prop><d:getetag/></d:prop></d:propfind>""".getBytes(US_ASCII);
     private static final Pattern FOLDER_AND_TAG = Pattern.compile("<d:href>([^<]*/)</d:href>.*?<d:getetag>([^<]*)<");
 

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
 
 /** A network of real processes in three zones. Each node has its own folder, database and {@link PeerProxy}. */
 final class Cluster implements AutoCloseable {

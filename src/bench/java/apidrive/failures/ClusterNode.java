@@ -20,8 +20,8 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import apidrive.app.launch.WarProcess;
-import apidrive.app.postgres.EmbeddedDatabase;
 import apidrive.common.job.Threads;
+import apidrive.postgres.embedded.EmbeddedDatabase;
 import apidrive.testing.Ports;
 
 /**

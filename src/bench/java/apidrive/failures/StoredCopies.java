@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import apidrive.app.postgres.EmbeddedDatabase;
 import apidrive.common.sql.Database;
 import apidrive.http.auth.NodeSessions;
+import apidrive.postgres.embedded.EmbeddedDatabase;
 
 /**
  * The copies on each node, read directly from its PostgreSQL so that the check does not rely on the node's code. A

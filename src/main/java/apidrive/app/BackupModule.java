@@ -3,7 +3,6 @@ package apidrive.app;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.api.admin.drive.BackupResource;
 import apidrive.backup.files.FileRestores;
 import apidrive.backup.files.RestorePointResource;
 import apidrive.backup.plan.BackupJob;
@@ -12,13 +11,15 @@ import apidrive.backup.plan.BackupPlanResource;
 import apidrive.backup.plan.BackupPlans;
 import apidrive.backup.plan.BackupWatch;
 import apidrive.backup.plan.LocalSource;
+import apidrive.backup.restore.RestoreRoute;
+import apidrive.backup.source.BackupResource;
+import apidrive.backup.source.SegmentReader;
+import apidrive.cluster.status.NetworkCapacity;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.health.Topic;
 import apidrive.common.job.JobRunner;
 import apidrive.common.mail.Mailer;
-import apidrive.directory.account.Audit;
-import apidrive.drive.backup.RestoreRoute;
-import apidrive.drive.backup.SegmentReader;
+import apidrive.directory.base.identity.Audit;
 import apidrive.http.Drives;
 import io.micrometer.core.instrument.Gauge;
 

@@ -7,14 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-import apidrive.api.admin.DirectoryPlace;
-import apidrive.app.database.DirectoryAddressRoute;
-import apidrive.app.database.DirectoryFinder;
-import apidrive.app.database.DirectoryLocation;
-import apidrive.app.failover.DirectoryPages;
-import apidrive.app.failover.ReplicatedDirectory;
-import apidrive.app.keys.NodeKeys;
-import apidrive.app.postgres.PageScanJob;
+import apidrive.backup.keys.NodeKeys;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.PeerTable;
@@ -27,16 +20,23 @@ import apidrive.common.sql.DamageWatch;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.connection.DirectoryCheck;
-import apidrive.directory.connection.DirectoryConnection;
-import apidrive.directory.connection.DirectoryDisk;
-import apidrive.directory.connection.JobLock;
-import apidrive.directory.dump.LocalDumps;
-import apidrive.directory.secret.MasterKey;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.connection.DirectoryCheck;
+import apidrive.directory.base.connection.DirectoryConnection;
+import apidrive.directory.base.connection.DirectoryDisk;
+import apidrive.directory.base.connection.JobLock;
+import apidrive.directory.base.secret.MasterKey;
+import apidrive.directory.base.secret.Secret;
+import apidrive.directory.dumps.LocalDumps;
+import apidrive.postgres.admin.DirectoryPlace;
+import apidrive.postgres.database.DirectoryAddressRoute;
+import apidrive.postgres.database.DirectoryFinder;
+import apidrive.postgres.database.DirectoryLocation;
+import apidrive.postgres.embedded.PageScanJob;
+import apidrive.postgres.failover.DirectoryPages;
+import apidrive.postgres.failover.ReplicatedDirectory;
 
 /** The part of a node that connects to the directory, and takes its turn at the directory's jobs. */
-final class DirectoryModule implements AutoCloseable {
+public final class DirectoryModule implements AutoCloseable {
     private final NodeConfig config;
     private final DirectoryLocation location;
     private final DirectoryFinder finder;
@@ -86,7 +86,7 @@ final class DirectoryModule implements AutoCloseable {
         return known;
     }
 
-    DirectoryConnection connection() {
+    public DirectoryConnection connection() {
         return connection;
     }
 
@@ -95,7 +95,7 @@ final class DirectoryModule implements AutoCloseable {
     }
 
     /** Whether the directory is only on this node's machine, and so is lost with it. */
-    boolean isHere() {
+    public boolean isHere() {
         return location.isHere();
     }
 

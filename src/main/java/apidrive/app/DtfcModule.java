@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.common.config.NodeConfig;
-import apidrive.directory.account.Audit;
+import apidrive.directory.base.identity.Audit;
 import apidrive.http.Drives;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.route.Protocol;

@@ -3,12 +3,10 @@ package apidrive.app;
 import java.util.List;
 
 import apidrive.api.admin.MetricHistory;
-import apidrive.api.admin.SafetyMonitor;
 import apidrive.api.admin.health.DriveChecks;
 import apidrive.api.admin.health.ServerChecks;
 import apidrive.api.admin.node.ChunkTable;
 import apidrive.api.admin.node.DatabaseStatistics;
-import apidrive.app.failover.PageReport;
 import apidrive.chunk.ChunkService;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.status.PeerHealth;
@@ -17,10 +15,12 @@ import apidrive.common.health.HealthChecks;
 import apidrive.common.health.Topic;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
-import apidrive.directory.dump.LocalDumps;
-import apidrive.directory.dump.RevivedPins;
-import apidrive.directory.ldap.LdapRun;
-import apidrive.directory.mail.MailStatus;
+import apidrive.directory.dumps.LocalDumps;
+import apidrive.directory.dumps.RevivedPins;
+import apidrive.directory.people.ldap.LdapRun;
+import apidrive.directory.people.mail.MailStatus;
+import apidrive.postgres.admin.SafetyMonitor;
+import apidrive.postgres.failover.PageReport;
 
 /** The part of a node that checks the health of the drive. Other modules add the checks of their own jobs. */
 final class HealthModule {

@@ -9,7 +9,7 @@ import java.util.List;
 import apidrive.api.admin.drive.MasterKeyResource;
 import apidrive.api.admin.network.JoinTokenResource;
 import apidrive.api.node.JoinResource;
-import apidrive.app.keys.NodeKeys;
+import apidrive.backup.keys.NodeKeys;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.Member;
 import apidrive.cluster.membership.member.MemberTable;
@@ -17,12 +17,12 @@ import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.KeyRing;
 import apidrive.common.job.JobRunner;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.key.JoinTokens;
-import apidrive.directory.key.KeyStatus;
-import apidrive.directory.key.ReencryptionJob;
-import apidrive.directory.key.SavedMasterKeys;
-import apidrive.directory.key.StoredSecrets;
-import apidrive.directory.secret.MasterKey;
+import apidrive.directory.base.secret.MasterKey;
+import apidrive.directory.dumps.key.KeyStatus;
+import apidrive.directory.dumps.key.ReencryptionJob;
+import apidrive.directory.dumps.key.SavedMasterKeys;
+import apidrive.directory.dumps.key.StoredSecrets;
+import apidrive.directory.people.join.JoinTokens;
 import apidrive.http.auth.Authenticator;
 
 /** The part of a node that gives the drive's keys to new nodes, and helps to replace them. */

@@ -18,6 +18,7 @@ import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.LoadReport;
 import apidrive.cluster.membership.member.Profile;
 import apidrive.cluster.replication.replica.MemberClusterView;
+import apidrive.cluster.status.NetworkCapacity;
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;

@@ -1,7 +1,6 @@
 package apidrive.app;
 
-import apidrive.app.database.NodeDatabase;
-import apidrive.app.keys.NodeKeys;
+import apidrive.backup.keys.NodeKeys;
 import apidrive.chunk.ChunkPages;
 import apidrive.chunk.LeaseClock;
 import apidrive.cluster.release.DirectoryEpochs;
@@ -15,9 +14,10 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.DatabaseClock;
 import apidrive.common.sql.Disk;
 import apidrive.common.sql.ExternalDisk;
-import apidrive.directory.Spaces;
-import apidrive.directory.connection.GuardedClock;
-import apidrive.directory.connection.JobLock;
+import apidrive.directory.base.connection.GuardedClock;
+import apidrive.directory.base.connection.JobLock;
+import apidrive.directory.files.space.Spaces;
+import apidrive.postgres.database.NodeDatabase;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 
@@ -30,7 +30,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
  * @param clock             real time, the same for all WARs on this database
  * @param leaseClock        the node's running time, in which leases expire
  */
-record NodeContext(NodeConfig config, NodeKeys keys, Database database, DirectoryModule directory, Spaces spaces,
+public record NodeContext(NodeConfig config, NodeKeys keys, Database database, DirectoryModule directory, Spaces spaces,
         Disk disk, DatabaseClock clock, LeaseClock leaseClock, PrometheusMeterRegistry metrics, HealthChecks health,
         Activity activity) {
 
@@ -48,7 +48,7 @@ record NodeContext(NodeConfig config, NodeKeys keys, Database database, Director
     }
 
     /** The directory's database, for requests. Jobs use that of {@link #jobLock}. */
-    Database directoryDatabase() {
+    public Database directoryDatabase() {
         return directory.connection().database();
     }
 

@@ -24,7 +24,7 @@ import apidrive.common.job.JobRunner;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.connection.JobLock;
+import apidrive.directory.base.connection.JobLock;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
 import apidrive.object.ObjectCleanupJob;

@@ -1,17 +1,18 @@
 package apidrive.app;
 
-import apidrive.api.admin.drive.PolicyResource;
-import apidrive.app.keys.NodeKeys;
-import apidrive.cluster.transport.PeerRoute;
-import apidrive.common.job.JobRunner;
-import apidrive.directory.connection.DirectoryConnection;
-import apidrive.directory.connection.ServingNodes;
-import apidrive.directory.policy.DirectoryPolicy;
-import apidrive.directory.policy.Policies;
-import apidrive.directory.policy.PolicyJob;
-import apidrive.directory.policy.PolicyRoute;
 import java.net.URI;
 import java.util.List;
+
+import apidrive.api.admin.drive.PolicyResource;
+import apidrive.backup.keys.NodeKeys;
+import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.job.JobRunner;
+import apidrive.directory.base.connection.DirectoryConnection;
+import apidrive.directory.base.connection.ServingNodes;
+import apidrive.directory.features.policy.DirectoryPolicy;
+import apidrive.directory.features.policy.Policies;
+import apidrive.directory.features.policy.PolicyJob;
+import apidrive.directory.features.policy.PolicyRoute;
 
 /** The part of a node that knows who may use the drive. */
 final class PolicyModule {

@@ -23,9 +23,9 @@ import apidrive.cluster.replication.replica.ReplicaStores;
 import apidrive.common.job.JobRunner;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
-import apidrive.directory.block.DirectoryBlockList;
-import apidrive.directory.connection.DirectoryConnection;
-import apidrive.directory.connection.JobLock;
+import apidrive.directory.base.connection.DirectoryConnection;
+import apidrive.directory.base.connection.JobLock;
+import apidrive.directory.features.block.DirectoryBlockList;
 
 /** The part of a node that frees the chunks of deleted files and objects. */
 final class ReleaseModule {

@@ -29,6 +29,7 @@ import apidrive.cluster.replication.write.ReplicatedWriter;
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.cluster.status.ChunkCounts;
 import apidrive.cluster.status.CopyReporter;
+import apidrive.cluster.status.ReplicationMetrics;
 import apidrive.cluster.status.ReplicationStatus;
 import apidrive.cluster.status.ReplicationStatusCollector;
 import apidrive.cluster.status.ReplicationStatusJob;

@@ -5,10 +5,10 @@
  * such as {@link ChunkModule}, with plain constructor calls. Every request enters through {@link NodeFilter}. A
  * container for dependency injection was rejected: it would hide the order of start and stop.
  *
- * <p>Before that, {@link apidrive.app.keys.TokenJoin} and {@link apidrive.app.keys.NodeKeys} get the keys, and
- * {@link apidrive.app.database.NodeDatabase} opens the node's database.
- * {@link apidrive.app.database.DirectoryLocation} knows where the directory is, and
- * {@link apidrive.app.database.DirectoryFinder} asks the peers.
+ * <p>Before that, {@link apidrive.backup.keys.TokenJoin} and {@link apidrive.backup.keys.NodeKeys} get the keys, and
+ * {@link apidrive.postgres.database.NodeDatabase} opens the node's database.
+ * {@link apidrive.postgres.database.DirectoryLocation} knows where the directory is, and
+ * {@link apidrive.postgres.database.DirectoryFinder} asks the peers.
  *
  * <p>{@code launch} makes the WAR executable, and {@code jetty} is its web server. {@code postgres} runs the embedded
  * PostgreSQL, and {@code failover} the standbys of an embedded directory. {@code backup} and {@code recovery} have the

@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.backup.source.Segment;
+import apidrive.backup.source.Snapshot;
 import apidrive.backup.storage.BackupTarget;
 import apidrive.backup.storage.DiskFiles;
 import apidrive.chunk.Slots;
@@ -20,11 +22,9 @@ import apidrive.common.job.Progress;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.text.Formats;
 import apidrive.common.wire.Digest;
-import apidrive.directory.backup.BackupCatalog;
-import apidrive.directory.backup.CatalogItem;
-import apidrive.directory.backup.GoodBackup;
-import apidrive.drive.backup.Segment;
-import apidrive.drive.backup.Snapshot;
+import apidrive.directory.dumps.catalog.BackupCatalog;
+import apidrive.directory.dumps.catalog.CatalogItem;
+import apidrive.directory.dumps.catalog.GoodBackup;
 
 /** One backup, by the command or by the schedule. Errors for the operator are {@link CommandFailure}s. */
 public final class BackupRun implements Closeable {

@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import apidrive.backup.source.Segment;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.http.Http;
@@ -26,8 +27,7 @@ import apidrive.client.http.StreamedBody;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.Problem;
 import apidrive.common.wire.Document;
-import apidrive.directory.backup.CatalogItem;
-import apidrive.drive.backup.Segment;
+import apidrive.directory.dumps.catalog.CatalogItem;
 
 /**
  * The full node that a backup reads from. The drive holds back releases from the construction until {@link #close}, or

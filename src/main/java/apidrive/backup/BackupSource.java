@@ -5,11 +5,11 @@ import java.nio.file.Path;
 
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.backup.CatalogItem;
+import apidrive.directory.dumps.catalog.CatalogItem;
 
 /** The drive that a backup reads. It holds back releases meanwhile. Thread-safe. */
 public interface BackupSource {
-    /** Writes the archive of a {@link apidrive.drive.backup.Snapshot} to a new file. */
+    /** Writes the archive of a {@link apidrive.backup.source.Snapshot} to a new file. */
     void saveSnapshot(Path file) throws IOException, InterruptedException;
 
     /** Returns an encoded segment, not yet verified. Throws a {@link ProblemException} if the drive cannot read it. */

@@ -21,7 +21,7 @@ import apidrive.client.http.NodeQuery;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.text.Formats;
 import apidrive.common.wire.Document;
-import apidrive.directory.backup.GoodBackup;
+import apidrive.directory.dumps.catalog.GoodBackup;
 
 /** Makes, lists and drops the restore points in a target. Methods throw a {@link CommandFailure} for the operator. */
 public final class Backups {

@@ -27,10 +27,10 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
+import apidrive.backup.source.Segment;
 import apidrive.backup.storage.BackupTarget;
 import apidrive.backup.storage.DiskFiles;
 import apidrive.common.problem.ProblemException;
-import apidrive.drive.backup.Segment;
 
 /**
  * The packs of a backup: ZIP files without compression, with an entry {@code KEY.NUMBER} for each segment. An index

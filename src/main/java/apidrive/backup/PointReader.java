@@ -15,15 +15,15 @@ import java.util.PrimitiveIterator;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
+import apidrive.backup.source.Segment;
 import apidrive.backup.storage.BackupTarget;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.KeyFile;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.dump.Dump;
-import apidrive.directory.secret.MasterKey;
-import apidrive.drive.backup.Segment;
+import apidrive.directory.base.secret.MasterKey;
+import apidrive.directory.dumps.Dump;
 import apidrive.object.read.RangeReader;
 import apidrive.object.read.StoredBytes;
 

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
+import apidrive.backup.source.Snapshot;
 import apidrive.backup.storage.BackupTarget;
 import apidrive.backup.storage.DiskFiles;
 import apidrive.client.cli.CommandFailure;
@@ -19,9 +20,8 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.backup.FileIndex;
-import apidrive.directory.secret.MasterKey;
-import apidrive.drive.backup.Snapshot;
+import apidrive.directory.base.secret.MasterKey;
+import apidrive.directory.dumps.catalog.FileIndex;
 
 /**
  * The files of one backup. Its marker is written first, and its summary last; without that, the point is unfinished.

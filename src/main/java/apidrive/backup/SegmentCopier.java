@@ -7,13 +7,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
+import apidrive.backup.source.Segment;
 import apidrive.client.cli.Progress;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.backup.BackupCatalog;
-import apidrive.directory.backup.CatalogItem;
-import apidrive.drive.backup.Segment;
+import apidrive.directory.dumps.catalog.BackupCatalog;
+import apidrive.directory.dumps.catalog.CatalogItem;
 import apidrive.object.write.ObjectWriter;
 
 /** Brings the segments of a catalog into a restore point, from earlier points or else from the drive. */

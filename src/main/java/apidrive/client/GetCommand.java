@@ -28,7 +28,7 @@ import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.files.DrivePath;
 import apidrive.client.files.Link;
-import apidrive.client.files.LinkDownload;
+import apidrive.client.files.copy.LinkDownload;
 import apidrive.client.http.Http;
 import apidrive.client.http.Reachability;
 import apidrive.client.http.ServerUrl;

@@ -20,7 +20,7 @@
  * <p>Each transaction ends by charging what it has added to the {@linkplain apidrive.directory.ledger ledger}.
  *
  * <p>{@link PathLookup} finds a path together with the caller's rights, for all protocols. Rights only add up: there
- * are no denials. A {@link apidrive.directory.share.Share} belongs to its entry and moves with it. An entry that the
+ * are no denials. A {@link apidrive.directory.features.share.Share} belongs to its entry and moves with it. An entry that the
  * caller may not see gives the same answers as one that does not exist.
  *
  * <p>Statements that walk the tree use LATERAL subqueries. With a join, PostgreSQL may read the whole space for each
@@ -28,7 +28,7 @@
  * {@code version} contain the space, but do not begin with it.
  *
  * <p>S3 sees the same rows: a {@link Bucket} is a folder at the top of a space, and a key is a path below it. A file
- * behind a delete marker is in the trash ({@link apidrive.directory.s3.KeyHistory}), so no other query needs to know
+ * behind a delete marker is in the trash ({@link apidrive.directory.protocols.s3.KeyHistory}), so no other query needs to know
  * about markers.
  *
  * <p>Paths were not chosen as keys, because renaming a folder of 10,000 files would then change 10,000 rows. A version

@@ -1,6 +1,6 @@
 package apidrive.drive;
 
-import apidrive.directory.FileVersion;
+import apidrive.directory.files.version.FileVersion;
 import apidrive.object.read.OpenObject;
 
 /** A version of a file, and its bytes. It holds no resources until a range is opened. */

@@ -6,15 +6,15 @@ import java.util.Optional;
 import apidrive.common.gate.Admission;
 import apidrive.common.gate.RequestClass;
 import apidrive.common.sql.Page;
-import apidrive.directory.FilePath;
-import apidrive.directory.FileVersion;
-import apidrive.directory.listing.Entry;
-import apidrive.directory.listing.Listing;
-import apidrive.directory.rewind.Chart;
-import apidrive.directory.rewind.Preview;
-import apidrive.directory.rewind.Rewind;
-import apidrive.directory.rewind.Rewinds;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.files.listing.Entry;
+import apidrive.directory.files.listing.Listing;
+import apidrive.directory.files.rewind.Chart;
+import apidrive.directory.files.rewind.Preview;
+import apidrive.directory.files.rewind.Rewind;
+import apidrive.directory.files.rewind.Rewinds;
+import apidrive.directory.files.version.FileVersion;
 
 /**
  * The earlier states of private spaces, for one caller. A path with a moment is the path of that moment. Methods throw

@@ -8,12 +8,12 @@ import java.util.Optional;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
-import apidrive.directory.FileVersion;
-import apidrive.directory.connection.DirectoryDisk;
-import apidrive.directory.search.index.TextIndex;
-import apidrive.directory.search.index.TextIndex.Outcome;
-import apidrive.directory.search.index.TextIndex.Result;
-import apidrive.directory.search.index.TextQueue;
+import apidrive.directory.base.connection.DirectoryDisk;
+import apidrive.directory.files.index.TextIndex;
+import apidrive.directory.files.index.TextIndex.Outcome;
+import apidrive.directory.files.index.TextIndex.Result;
+import apidrive.directory.files.index.TextQueue;
+import apidrive.directory.files.version.FileVersion;
 import apidrive.drive.preview.Texts;
 import apidrive.parser.UnreadableFile;
 import org.slf4j.Logger;

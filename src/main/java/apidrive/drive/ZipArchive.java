@@ -16,9 +16,9 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipException;
 
 import apidrive.common.text.LowerCase;
-import apidrive.directory.FilePath;
-import apidrive.directory.FileVersion;
-import apidrive.directory.listing.Entry;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.files.listing.Entry;
+import apidrive.directory.files.version.FileVersion;
 import apidrive.object.read.RangeReader;
 import org.apache.commons.compress.archivers.zip.UnixStat;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import apidrive.common.name.FileName;
 import apidrive.common.text.LowerCase;
 import apidrive.common.text.UpperCase;
-import apidrive.directory.FilePath;
+import apidrive.directory.base.path.FilePath;
 
 /** Names the entries of one zip file, so that unpacking it neither leaves the target folder nor overwrites a file. */
 final class ZipNames {

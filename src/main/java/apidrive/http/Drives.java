@@ -2,7 +2,7 @@ package apidrive.http;
 
 import apidrive.common.gate.Admission;
 import apidrive.common.tree.StoredObject;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.right.Caller;
 import apidrive.drive.Drive;
 import apidrive.drive.Services;
 import apidrive.drive.upload.UploadLimit;

@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import apidrive.directory.FilePath;
+import apidrive.directory.base.path.FilePath;
 import apidrive.http.auth.AuthHeaders;
 import jakarta.servlet.http.HttpServletRequest;
 

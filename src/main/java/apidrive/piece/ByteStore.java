@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-import apidrive.directory.store.Piece;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.Piece;
+import apidrive.directory.features.store.StoreUsage;
 
 /**
  * A place that stores pieces: a server's database, a desktop member, a bucket or a cloud account. A store is not

@@ -14,10 +14,10 @@ import apidrive.common.fsck.Finding;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.store.Piece;
-import apidrive.directory.store.Pieces;
-import apidrive.directory.store.ServerStripes;
-import apidrive.directory.store.Stripe;
+import apidrive.directory.features.store.Piece;
+import apidrive.directory.features.store.Pieces;
+import apidrive.directory.features.store.ServerStripes;
+import apidrive.directory.features.store.Stripe;
 
 /**
  * The part of {@code fsck} that reads the pieces on servers, and compares them with their hashes. Like every read, it

@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
 
 import apidrive.common.job.Job;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.store.Store;
+import apidrive.directory.features.store.Store;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 
 import apidrive.common.job.Job;
-import apidrive.directory.store.Store;
+import apidrive.directory.features.store.Store;
 import com.google.common.collect.Maps;
 
 /** Creates the jobs that check stores, and that move, scrub, repair and delete pieces. */

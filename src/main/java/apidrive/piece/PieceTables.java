@@ -4,12 +4,12 @@ import java.time.Duration;
 
 import apidrive.common.config.NodeConfig;
 import apidrive.common.sql.Database;
-import apidrive.directory.store.ChunkReleases;
-import apidrive.directory.store.PieceDeletions;
-import apidrive.directory.store.PieceSets;
-import apidrive.directory.store.Pieces;
-import apidrive.directory.store.StoragePolicies;
-import apidrive.directory.store.StoreStates;
+import apidrive.directory.features.store.ChunkReleases;
+import apidrive.directory.features.store.PieceDeletions;
+import apidrive.directory.features.store.PieceSets;
+import apidrive.directory.features.store.Pieces;
+import apidrive.directory.features.store.StoragePolicies;
+import apidrive.directory.features.store.StoreStates;
 
 /** The tables of the directory that the jobs for pieces use. */
 public record PieceTables(StoreStates stores, StoragePolicies policies, PieceSets sets, Pieces pieces,

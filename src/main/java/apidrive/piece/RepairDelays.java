@@ -3,8 +3,8 @@ package apidrive.piece;
 import java.time.Duration;
 import java.time.Instant;
 
-import apidrive.directory.store.Store;
-import apidrive.directory.store.StoreKind;
+import apidrive.directory.features.store.Store;
+import apidrive.directory.features.store.StoreKind;
 
 /** How long a store may fail before its pieces are rebuilt elsewhere. Desktops sleep, so they get longer. */
 public record RepairDelays(Duration server, Duration external) {

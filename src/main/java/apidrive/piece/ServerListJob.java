@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 import apidrive.common.job.Job;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.store.Store;
+import apidrive.directory.features.store.Store;
 import apidrive.piece.server.ServerInfo;
 
 /** Gives each server of the network a row as a store, and keeps its URL, zone and state current. */

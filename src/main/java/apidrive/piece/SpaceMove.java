@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.store.Layout;
-import apidrive.directory.store.StoragePolicies;
-import apidrive.directory.store.StoragePolicy;
+import apidrive.directory.features.store.Layout;
+import apidrive.directory.features.store.StoragePolicies;
+import apidrive.directory.features.store.StoragePolicy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

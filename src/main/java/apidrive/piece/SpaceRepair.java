@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.store.Piece;
-import apidrive.directory.store.PieceSet;
-import apidrive.directory.store.Pieces;
-import apidrive.directory.store.Store;
-import apidrive.directory.store.Stripe;
+import apidrive.directory.features.store.Piece;
+import apidrive.directory.features.store.PieceSet;
+import apidrive.directory.features.store.Pieces;
+import apidrive.directory.features.store.Store;
+import apidrive.directory.features.store.Stripe;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,14 +6,14 @@ import java.util.function.Supplier;
 
 import apidrive.common.health.Result;
 import apidrive.common.sql.Database;
-import apidrive.directory.SpaceSettings;
-import apidrive.directory.Spaces;
-import apidrive.directory.right.Caller;
-import apidrive.directory.store.Layout;
-import apidrive.directory.store.Location;
-import apidrive.directory.store.StoragePolicies;
-import apidrive.directory.store.StoragePolicy;
-import apidrive.directory.store.StorageReport;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.store.Layout;
+import apidrive.directory.features.store.Location;
+import apidrive.directory.features.store.StoragePolicies;
+import apidrive.directory.features.store.StoragePolicy;
+import apidrive.directory.features.store.StorageReport;
+import apidrive.directory.files.space.SpaceSettings;
+import apidrive.directory.files.space.Spaces;
 
 /**
  * The storage of a space as its owner sees it. Copies on servers are chunks, and their number is a setting of the

@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.common.health.Result;
-import apidrive.directory.store.Layout;
-import apidrive.directory.store.Location;
-import apidrive.directory.store.StoragePolicy;
-import apidrive.directory.store.StorageReport;
-import apidrive.directory.store.Store;
+import apidrive.directory.features.store.Layout;
+import apidrive.directory.features.store.Location;
+import apidrive.directory.features.store.StoragePolicy;
+import apidrive.directory.features.store.StorageReport;
+import apidrive.directory.features.store.Store;
 
 /**
  * Where the files of a space are and whether they are safe, in words for its owner.

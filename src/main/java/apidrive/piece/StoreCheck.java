@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.UUID;
 
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.store.Store;
-import apidrive.directory.store.StoreKind;
-import apidrive.directory.store.StoreStates;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.Store;
+import apidrive.directory.features.store.StoreKind;
+import apidrive.directory.features.store.StoreStates;
+import apidrive.directory.features.store.StoreUsage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

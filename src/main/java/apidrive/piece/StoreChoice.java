@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 
-import apidrive.directory.store.Store;
+import apidrive.directory.features.store.Store;
 import com.google.common.hash.Hashing;
 
 /** Chooses the stores for the pieces of a stripe. Pure. */

@@ -1,6 +1,6 @@
 package apidrive.piece;
 
-import apidrive.directory.store.StoreAddress;
+import apidrive.directory.features.store.StoreAddress;
 
 /** Gives access to the stores of one or more kinds. Thread-safe. */
 @FunctionalInterface

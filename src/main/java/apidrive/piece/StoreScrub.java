@@ -12,10 +12,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.store.Piece;
-import apidrive.directory.store.PieceDeletions;
-import apidrive.directory.store.Store;
-import apidrive.directory.store.StoreKind;
+import apidrive.directory.features.store.Piece;
+import apidrive.directory.features.store.PieceDeletions;
+import apidrive.directory.features.store.Store;
+import apidrive.directory.features.store.StoreKind;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

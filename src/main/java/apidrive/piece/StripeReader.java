@@ -11,9 +11,9 @@ import java.util.Optional;
 
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.store.Piece;
-import apidrive.directory.store.Pieces;
-import apidrive.directory.store.Stripe;
+import apidrive.directory.features.store.Piece;
+import apidrive.directory.features.store.Pieces;
+import apidrive.directory.features.store.Stripe;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

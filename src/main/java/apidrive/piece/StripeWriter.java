@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 
 import apidrive.common.job.Futures;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.store.Piece;
-import apidrive.directory.store.PieceDeletions;
-import apidrive.directory.store.Store;
+import apidrive.directory.features.store.Piece;
+import apidrive.directory.features.store.PieceDeletions;
+import apidrive.directory.features.store.Store;
 
 /**
  * Writes pieces of one stripe to different stores, in parallel. Reads each piece back, because the original is

@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import apidrive.app.keys.JoinClient;
+import apidrive.backup.keys.JoinClient;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.config.JoinToken;
 import apidrive.common.config.KeyFile;
 import apidrive.common.wire.Document;
-import apidrive.directory.key.JoinGrant;
-import apidrive.directory.key.JoinRequest;
+import apidrive.directory.people.join.JoinGrant;
+import apidrive.directory.people.join.JoinRequest;
 import apidrive.testing.Ports;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;

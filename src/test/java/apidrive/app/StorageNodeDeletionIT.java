@@ -14,7 +14,7 @@ import java.util.UUID;
 import apidrive.cluster.release.DeletionPause;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Chunk;
-import apidrive.directory.dump.Adoption;
+import apidrive.directory.dumps.Adoption;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterAll;

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.secret.MasterKey;
+import apidrive.directory.base.secret.MasterKey;
 import apidrive.http.route.Route;
 import apidrive.http.route.RouteTable;
 import apidrive.testing.Reply;

@@ -20,7 +20,7 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.config.SecretFile;
 import apidrive.common.config.Settings;
 import apidrive.common.job.Activity;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
 import apidrive.http.route.Protocol;
 import apidrive.testing.Ports;
 import apidrive.testing.TestDatabase;

@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
-import apidrive.app.backup.BackupRestore;
+import apidrive.backup.restore.BackupRestore;
 import apidrive.backup.storage.BackupLocation;
 import apidrive.backup.storage.BackupTarget;
 import apidrive.backup.storage.DiskFiles;

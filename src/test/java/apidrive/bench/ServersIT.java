@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
+import apidrive.bench.server.FileKind;
+import apidrive.bench.server.ForeignServer;
+import apidrive.bench.server.TomcatProcess;
 import org.junit.jupiter.api.Test;
 
 /** How the benchmark addresses and configures servers. */

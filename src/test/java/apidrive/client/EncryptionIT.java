@@ -28,11 +28,11 @@ import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNetwork;
-import apidrive.client.files.Download;
+import apidrive.client.files.copy.Download;
 import apidrive.client.http.ServerResponse;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.EncryptedForm;
-import apidrive.directory.dump.PlainDump;
+import apidrive.directory.dumps.PlainDump;
 import apidrive.testing.LogRecorder;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;

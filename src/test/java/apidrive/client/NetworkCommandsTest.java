@@ -12,8 +12,8 @@ import java.util.Map;
 
 import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
-import apidrive.directory.account.Credential;
-import apidrive.directory.account.Credentials;
+import apidrive.directory.people.credential.Credential;
+import apidrive.directory.people.credential.Credentials;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -15,7 +15,7 @@ import java.util.Map;
 
 import apidrive.app.Shared;
 import apidrive.app.TestNode;
-import apidrive.client.files.Download;
+import apidrive.client.files.copy.Download;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;

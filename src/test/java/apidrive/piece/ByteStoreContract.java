@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreUsage;
 import org.junit.jupiter.api.Test;
 
 /** The tests that every {@link ByteStore} passes. */

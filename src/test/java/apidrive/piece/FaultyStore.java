@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreUsage;
 
 /** A real store that a test can switch off, damage, or make lie. */
 final class FaultyStore implements ByteStore {

@@ -1,14 +1,14 @@
 package apidrive.piece;
 
-import static apidrive.directory.store.Location.MEMBERS;
-import static apidrive.directory.store.Location.SERVERS;
+import static apidrive.directory.features.store.Location.MEMBERS;
+import static apidrive.directory.features.store.Location.SERVERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
 
-import apidrive.directory.FileVersion;
-import apidrive.directory.store.Layout;
+import apidrive.directory.features.store.Layout;
+import apidrive.directory.files.version.FileVersion;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -1,15 +1,15 @@
 package apidrive.piece;
 
-import static apidrive.directory.store.Location.MEMBERS;
+import static apidrive.directory.features.store.Location.MEMBERS;
 import static apidrive.piece.SpaceWithStores.RESTORE_WINDOW;
 import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 
-import apidrive.directory.FileVersion;
-import apidrive.directory.store.Layout;
-import apidrive.directory.store.StoragePolicy;
+import apidrive.directory.features.store.Layout;
+import apidrive.directory.features.store.StoragePolicy;
+import apidrive.directory.files.version.FileVersion;
 import apidrive.testing.Thorough;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

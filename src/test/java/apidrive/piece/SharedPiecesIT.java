@@ -1,6 +1,6 @@
 package apidrive.piece;
 
-import static apidrive.directory.store.Location.MEMBERS;
+import static apidrive.directory.features.store.Location.MEMBERS;
 import static apidrive.piece.SpaceWithStores.RESTORE_WINDOW;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
-import apidrive.directory.FileVersion;
-import apidrive.directory.store.Layout;
-import apidrive.directory.store.StoragePolicy;
+import apidrive.directory.features.store.Layout;
+import apidrive.directory.features.store.StoragePolicy;
+import apidrive.directory.files.version.FileVersion;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package apidrive.piece;
 
 import static apidrive.common.health.Result.OK;
 import static apidrive.common.health.Result.WARNING;
-import static apidrive.directory.store.Location.MEMBERS;
-import static apidrive.directory.store.Location.SERVERS;
+import static apidrive.directory.features.store.Location.MEMBERS;
+import static apidrive.directory.features.store.Location.SERVERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.health.Result;
-import apidrive.directory.store.Layout;
-import apidrive.directory.store.StoragePolicy;
-import apidrive.directory.store.StorageReport;
+import apidrive.directory.features.store.Layout;
+import apidrive.directory.features.store.StoragePolicy;
+import apidrive.directory.features.store.StorageReport;
 import apidrive.piece.StorageStatus.State;
 import org.junit.jupiter.api.Test;
 

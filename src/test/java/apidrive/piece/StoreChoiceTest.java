@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import apidrive.directory.store.Store;
-import apidrive.directory.store.StoreAddress;
-import apidrive.directory.store.StoreKind;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.Store;
+import apidrive.directory.features.store.StoreAddress;
+import apidrive.directory.features.store.StoreKind;
+import apidrive.directory.features.store.StoreUsage;
 import org.junit.jupiter.api.Test;
 
 class StoreChoiceTest {

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
-import apidrive.directory.account.Credential;
-import apidrive.directory.account.Credentials;
+import apidrive.directory.people.credential.Credential;
+import apidrive.directory.people.credential.Credentials;
 
 /** Creates accounts and their credentials. */
 public final class TestAccounts {

@@ -5,7 +5,7 @@ import java.util.List;
 
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
-import apidrive.directory.secret.Totp;
+import apidrive.directory.base.secret.Totp;
 
 /** The authenticator app and the recovery codes of a person. */
 public record TestFactor(TestNode node, Totp app, List<String> recoveryCodes) {

@@ -18,12 +18,14 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import apidrive.app.postgres.EmbeddedDatabase;
-import apidrive.app.postgres.EmbeddedDirectory;
-import apidrive.app.postgres.Passwords;
-import apidrive.bench.Databases;
-import apidrive.bench.HttpConnection;
-import apidrive.bench.ServerProcess;
+import apidrive.bench.client.Bucket;
+import apidrive.bench.client.HttpConnection;
+import apidrive.bench.server.Databases;
+import apidrive.bench.server.Programs;
+import apidrive.bench.server.ServerProcess;
+import apidrive.postgres.embedded.EmbeddedDatabase;
+import apidrive.postgres.embedded.EmbeddedDirectory;
+import apidrive.postgres.embedded.Passwords;
 import apidrive.testing.Ports;
 import com.google.common.primitives.Longs;
 

@@ -8,6 +8,10 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
+import apidrive.bench.client.Bucket;
+import apidrive.bench.client.BucketClient;
+import apidrive.bench.client.Parallel;
+
 /** Deletes files that were stored just before the turn. After it, each client checks that its last file is gone. */
 final class Deletes extends Load {
     private final List<Deque<String>> stored;

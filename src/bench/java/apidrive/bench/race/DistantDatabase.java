@@ -6,8 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
-import apidrive.app.postgres.EmbeddedDatabase;
-import apidrive.bench.Databases;
+import apidrive.bench.server.Databases;
+import apidrive.bench.server.DelayProxy;
+import apidrive.postgres.embedded.EmbeddedDatabase;
 
 /** A node whose PostgreSQL is a round trip of 1 ms away, as on another machine in the same data centre. */
 final class DistantDatabase extends ApiDrive {

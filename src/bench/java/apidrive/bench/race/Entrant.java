@@ -12,8 +12,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-import apidrive.bench.Server;
-import apidrive.bench.ServerProcess;
+import apidrive.bench.client.Bucket;
+import apidrive.bench.server.Server;
+import apidrive.bench.server.ServerProcess;
 
 /** A server in the race, or a network of them. Its processes listen on loopback, and write only into its folder. */
 abstract class Entrant implements AutoCloseable {

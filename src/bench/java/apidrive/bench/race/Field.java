@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 
-import apidrive.app.postgres.Folders;
+import apidrive.bench.client.Parallel;
 import apidrive.bench.race.RaceOptions.Kind;
+import apidrive.bench.server.Programs;
+import apidrive.postgres.embedded.Folders;
 
 /** The entrants of a race, and the temporary folder with their data. */
 final class Field implements AutoCloseable {

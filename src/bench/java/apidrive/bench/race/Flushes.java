@@ -8,8 +8,11 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 
-import apidrive.bench.Markdown;
-import apidrive.bench.ServerProcess;
+import apidrive.bench.client.BucketClient;
+import apidrive.bench.client.Payload;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.server.Programs;
+import apidrive.bench.server.ServerProcess;
 
 /** Counts with strace how often an entrant flushes while one client stores small files. */
 final class Flushes {

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import apidrive.bench.Markdown;
-import apidrive.bench.Signer;
+import apidrive.bench.client.Signer;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.server.Programs;
 import apidrive.testing.Ports;
 
 /** Garage with a copy on each of its nodes: with its defaults, or with fsync for data and metadata. */

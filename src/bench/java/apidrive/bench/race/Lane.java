@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-import apidrive.bench.Cpu;
-import apidrive.bench.Markdown;
-import apidrive.bench.Turn;
+import apidrive.bench.measure.Cpu;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Turn;
 
 /** A workload on one entrant, with the turns that were recorded: one for each round. */
 record Lane(Workload workload, Entrant entrant, Load load, List<Turn> turns) {

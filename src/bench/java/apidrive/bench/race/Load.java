@@ -5,8 +5,11 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 
-import apidrive.bench.Contender;
-import apidrive.bench.Server;
+import apidrive.bench.client.Bucket;
+import apidrive.bench.client.BucketClient;
+import apidrive.bench.client.Payload;
+import apidrive.bench.contender.Contender;
+import apidrive.bench.server.Server;
 
 /** A workload on one entrant. Each client has one connection, and sends its next request after the last answer. */
 abstract class Load implements Contender {

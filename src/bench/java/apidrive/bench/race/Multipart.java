@@ -8,6 +8,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.bench.client.Bucket;
+import apidrive.bench.client.BucketClient;
+import apidrive.bench.client.Parallel;
+import apidrive.bench.client.Payload;
+
 /** Uploads one file in parts of 8 MiB over four connections, and completes it. After the turn it is read back. */
 final class Multipart extends Load {
     private static final int PART_MIB = 8;  // the default of the AWS command line

@@ -6,8 +6,9 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 
-import apidrive.bench.HttpConnection;
-import apidrive.bench.Signer;
+import apidrive.bench.client.Bucket;
+import apidrive.bench.client.HttpConnection;
+import apidrive.bench.client.Signer;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 

@@ -6,7 +6,10 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.util.concurrent.ThreadLocalRandom;
 
-import apidrive.bench.Markdown;
+import apidrive.bench.client.BucketClient;
+import apidrive.bench.client.Parallel;
+import apidrive.bench.client.Payload;
+import apidrive.bench.measure.Markdown;
 import apidrive.common.sql.Sql;
 
 /**

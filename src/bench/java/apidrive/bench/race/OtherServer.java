@@ -4,7 +4,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
-import apidrive.bench.Signer;
+import apidrive.bench.client.Bucket;
+import apidrive.bench.client.BucketClient;
+import apidrive.bench.client.Payload;
+import apidrive.bench.client.Signer;
 import apidrive.testing.Ports;
 
 /** An S3 server of another project, with one access key and one bucket. */

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.bench.client.Parallel;
+import apidrive.bench.client.Payload;
 import org.postgresql.PGStatement;
 
 /**

@@ -14,8 +14,9 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import apidrive.bench.Machine;
-import apidrive.bench.Profiler;
+import apidrive.bench.measure.Machine;
+import apidrive.bench.measure.Profiler;
+import apidrive.bench.server.Programs;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.Lists;
 import picocli.CommandLine;

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
-import apidrive.bench.Signer;
+import apidrive.bench.client.Bucket;
+import apidrive.bench.client.Signer;
+import apidrive.bench.server.Programs;
 
 /** Copies a folder with {@code rclone copy} and its defaults. rclone itself compares the MD5 of each stored file. */
 final class RcloneCopy extends Load {

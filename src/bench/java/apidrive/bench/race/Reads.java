@@ -3,6 +3,11 @@ package apidrive.bench.race;
 import java.io.IOException;
 import java.util.concurrent.ThreadLocalRandom;
 
+import apidrive.bench.client.Bucket;
+import apidrive.bench.client.BucketClient;
+import apidrive.bench.client.Parallel;
+import apidrive.bench.client.Payload;
+
 /** Reads from files that were stored before: up to 1,000 of them, and up to 64 MiB. Every answer is checked. */
 final class Reads extends Load {
     enum Request {

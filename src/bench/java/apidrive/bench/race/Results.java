@@ -7,10 +7,10 @@ import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-import apidrive.bench.Cpu;
-import apidrive.bench.Markdown;
-import apidrive.bench.Statistics;
-import apidrive.bench.Turn;
+import apidrive.bench.measure.Cpu;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Statistics;
+import apidrive.bench.measure.Turn;
 
 /** The tables of a finished race. Ratios are those of the first entrant to each other one. */
 record Results(List<Entrant> entrants, List<Lane> lanes, Memory memory) {

@@ -2,8 +2,8 @@ package apidrive.bench.race;
 
 import java.util.List;
 
-import apidrive.bench.Markdown;
-import apidrive.bench.Statistics;
+import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Statistics;
 
 /** The ratios that API Drive aims at. */
 final class Targets {

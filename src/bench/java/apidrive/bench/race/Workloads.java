@@ -1,7 +1,7 @@
 package apidrive.bench.race;
 
-import static apidrive.bench.race.Payload.KIB;
-import static apidrive.bench.race.Payload.MIB;
+import static apidrive.bench.client.Payload.KIB;
+import static apidrive.bench.client.Payload.MIB;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import java.util.UUID;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.access.AcceptedBuckets;
+import apidrive.directory.features.access.AcceptedBuckets;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;

@@ -4,9 +4,9 @@ import java.util.UUID;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Clients;
-import apidrive.directory.account.Devices;
-import apidrive.directory.account.Identity;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.people.credential.Clients;
+import apidrive.directory.people.credential.Devices;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;

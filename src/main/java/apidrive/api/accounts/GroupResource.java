@@ -4,9 +4,9 @@ import java.util.stream.Stream;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Members;
-import apidrive.directory.right.GroupRole;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.right.GroupRole;
+import apidrive.directory.people.account.Members;
 import apidrive.http.DocumentWriter;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;

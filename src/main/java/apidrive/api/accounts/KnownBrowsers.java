@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.common.config.KeyRing;
-import apidrive.directory.account.Account;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.identity.Account;
+import apidrive.directory.base.secret.Secret;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;

@@ -5,10 +5,10 @@ import java.util.UUID;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Account;
-import apidrive.directory.account.Accounts;
-import apidrive.directory.news.News;
-import apidrive.directory.news.Notifications;
+import apidrive.directory.base.identity.Account;
+import apidrive.directory.features.news.News;
+import apidrive.directory.features.news.Notifications;
+import apidrive.directory.people.account.Accounts;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;

@@ -4,10 +4,10 @@ import java.util.Optional;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Identity;
-import apidrive.directory.account.Passwords;
-import apidrive.directory.account.RecentSignIn;
-import apidrive.directory.account.Sessions;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.identity.RecentSignIn;
+import apidrive.directory.people.credential.Sessions;
+import apidrive.directory.people.signin.Passwords;
 import apidrive.http.Fields;
 import apidrive.http.RequestScope;
 import apidrive.http.auth.Authenticator;

@@ -10,12 +10,12 @@ import java.util.UUID;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.origin.OriginKind;
-import apidrive.directory.review.ReviewItem;
-import apidrive.directory.review.Reviews;
-import apidrive.directory.right.Caller;
-import apidrive.directory.share.Share;
-import apidrive.directory.share.Shares;
+import apidrive.directory.base.origin.OriginKind;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.share.Share;
+import apidrive.directory.features.share.Shares;
+import apidrive.directory.people.review.ReviewItem;
+import apidrive.directory.people.review.Reviews;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;

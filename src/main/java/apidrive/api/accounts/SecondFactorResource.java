@@ -5,12 +5,12 @@ import java.util.Optional;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Identity;
-import apidrive.directory.account.Passwords;
-import apidrive.directory.account.Sessions;
-import apidrive.directory.factor.SecondFactors;
-import apidrive.directory.secret.Totp;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.secret.Totp;
+import apidrive.directory.people.credential.Sessions;
+import apidrive.directory.people.factor.SecondFactors;
+import apidrive.directory.people.signin.Passwords;
 import apidrive.http.Fields;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;

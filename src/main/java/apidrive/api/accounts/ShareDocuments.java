@@ -5,7 +5,7 @@ import java.util.function.Function;
 
 import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
-import apidrive.directory.share.Share;
+import apidrive.directory.features.share.Share;
 
 /** Describes shares as the API lists them. */
 public final class ShareDocuments {

@@ -5,11 +5,11 @@ import java.util.stream.Stream;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.Spaces;
-import apidrive.directory.right.Caller;
-import apidrive.directory.right.GroupRole;
-import apidrive.directory.s3.Multipart;
-import apidrive.directory.s3.Multiparts;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.base.right.GroupRole;
+import apidrive.directory.files.space.Spaces;
+import apidrive.directory.protocols.multipart.Multipart;
+import apidrive.directory.protocols.multipart.Multiparts;
 import apidrive.http.DocumentWriter;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;

@@ -2,7 +2,7 @@ package apidrive.api.admin;
 
 import java.util.function.Supplier;
 
-import apidrive.directory.account.Audit;
+import apidrive.directory.base.identity.Audit;
 
 /** Audits actions that do not run in a single transaction: adds one row before the action and one after it. */
 public final class AuditedActions {

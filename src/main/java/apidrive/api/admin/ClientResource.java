@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
+import apidrive.directory.base.identity.Audit;
 import apidrive.http.auth.AccessFilter;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.limit.ClientLimits;

@@ -16,7 +16,7 @@ import apidrive.common.text.UpperCase;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.MultiHasher;
-import apidrive.directory.FileVersion;
+import apidrive.directory.files.version.FileVersion;
 import jakarta.servlet.http.HttpServletRequest;
 import org.w3c.dom.Element;
 

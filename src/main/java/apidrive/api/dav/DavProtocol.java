@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 import apidrive.common.config.ProtocolName;
-import apidrive.directory.account.Identity;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.right.Caller;
 import apidrive.http.Answer;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.auth.AuthHeaders;

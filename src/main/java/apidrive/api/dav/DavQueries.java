@@ -1,10 +1,10 @@
 package apidrive.api.dav;
 
-import apidrive.directory.Directory;
-import apidrive.directory.Spaces;
-import apidrive.directory.dav.Resources;
-import apidrive.directory.policy.Policies;
-import apidrive.directory.share.Shares;
+import apidrive.directory.features.policy.Policies;
+import apidrive.directory.features.share.Shares;
+import apidrive.directory.files.change.Directory;
+import apidrive.directory.files.space.Spaces;
+import apidrive.directory.protocols.dav.Resources;
 
 /** What WebDAV asks the directory itself, because no other protocol needs it. */
 public record DavQueries(Directory directory, Resources resources, Spaces spaces, Shares shares, Policies policies) {

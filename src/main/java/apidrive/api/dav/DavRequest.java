@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.HeaderText;
-import apidrive.directory.FilePath;
-import apidrive.directory.FileVersion;
-import apidrive.directory.Precondition;
-import apidrive.directory.dav.Resource;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.files.version.FileVersion;
+import apidrive.directory.files.version.Precondition;
+import apidrive.directory.protocols.dav.Resource;
 import apidrive.drive.Drive;
 import apidrive.http.Conditions;
 import apidrive.http.Drives;

@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 
 import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Digest;
-import apidrive.directory.FilePath;
-import apidrive.directory.dav.Resource;
-import apidrive.directory.dav.Resources;
-import apidrive.directory.right.Caller;
-import apidrive.directory.right.Rights;
-import apidrive.directory.share.Share;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.base.right.Rights;
+import apidrive.directory.features.share.Share;
+import apidrive.directory.protocols.dav.Resource;
+import apidrive.directory.protocols.dav.Resources;
 
 /**
  * The tree that one caller sees: a root with a folder for each space. A share appears at its real path. The folders

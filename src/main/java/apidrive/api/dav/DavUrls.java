@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 import apidrive.common.wire.HeaderText;
-import apidrive.directory.FilePath;
+import apidrive.directory.base.path.FilePath;
 import apidrive.http.FileUrl;
 import apidrive.http.RequestPath;
 import jakarta.servlet.http.HttpServletRequest;

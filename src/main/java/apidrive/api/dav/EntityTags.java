@@ -3,9 +3,9 @@ package apidrive.api.dav;
 import java.util.Optional;
 
 import apidrive.common.wire.Digest;
-import apidrive.directory.FileVersion;
-import apidrive.directory.dav.Resource;
-import apidrive.directory.log.FolderTotal;
+import apidrive.directory.files.log.FolderTotal;
+import apidrive.directory.files.version.FileVersion;
+import apidrive.directory.protocols.dav.Resource;
 
 /** The entity tags of WebDAV: the first digits of a file's SHA-256 or composite hash, or the tag of a folder. */
 public final class EntityTags {

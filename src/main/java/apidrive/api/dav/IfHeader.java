@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import apidrive.directory.FilePath;
+import apidrive.directory.base.path.FilePath;
 
 /**
  * The header {@code If} (RFC 4918 §10.4): lists of conditions, of which one list must be true. Jackrabbit's class

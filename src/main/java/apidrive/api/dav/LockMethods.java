@@ -11,10 +11,10 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.directory.FilePath;
-import apidrive.directory.Lock;
-import apidrive.directory.dav.Locks;
-import apidrive.directory.dav.Resource;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.files.rows.Lock;
+import apidrive.directory.protocols.dav.Locks;
+import apidrive.directory.protocols.dav.Resource;
 import apidrive.http.Answer;
 import org.apache.jackrabbit.webdav.DavConstants;
 import org.apache.jackrabbit.webdav.header.DepthHeader;

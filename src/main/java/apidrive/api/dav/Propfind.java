@@ -15,10 +15,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.directory.FilePath;
-import apidrive.directory.FileVersion;
-import apidrive.directory.dav.Resource;
-import apidrive.directory.dav.Resources;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.files.version.FileVersion;
+import apidrive.directory.protocols.dav.Resource;
+import apidrive.directory.protocols.dav.Resources;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import apidrive.http.HttpDate;

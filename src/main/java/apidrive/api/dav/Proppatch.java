@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import apidrive.directory.FilePath;
-import apidrive.directory.FileStat;
-import apidrive.directory.dav.DeadProperties;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.files.version.FileStat;
+import apidrive.directory.protocols.dav.DeadProperties;
 import apidrive.http.Answer;
 import jakarta.servlet.http.HttpServletRequest;
 import org.w3c.dom.Element;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 import apidrive.common.text.LowerCase;
-import apidrive.directory.ObjectLock;
+import apidrive.directory.files.version.ObjectLock;
 import org.w3c.dom.Element;
 
 /** The properties that show the {@link ObjectLock} of a file. Only S3 clients can change it. */

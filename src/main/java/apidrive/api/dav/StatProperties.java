@@ -7,8 +7,8 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
-import apidrive.directory.FileStat;
-import apidrive.directory.FileVersion;
+import apidrive.directory.files.version.FileStat;
+import apidrive.directory.files.version.FileVersion;
 import apidrive.http.HttpDate;
 import jakarta.servlet.http.HttpServletRequest;
 import org.w3c.dom.Element;

@@ -4,8 +4,8 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.right.Caller;
-import apidrive.directory.sync.Favourites;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.protocols.sync.Favourites;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;

@@ -7,12 +7,12 @@ import java.util.function.Function;
 import apidrive.common.sql.Page;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
-import apidrive.directory.FilePath;
-import apidrive.directory.FileVersion;
-import apidrive.directory.Spaces;
-import apidrive.directory.Trash;
-import apidrive.directory.listing.Entry;
-import apidrive.directory.log.LoggedChange;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.files.listing.Entry;
+import apidrive.directory.files.log.LoggedChange;
+import apidrive.directory.files.space.Spaces;
+import apidrive.directory.files.trash.Trash;
+import apidrive.directory.files.version.FileVersion;
 import apidrive.drive.preview.Thumbnails;
 import apidrive.http.MetadataHeaders;
 

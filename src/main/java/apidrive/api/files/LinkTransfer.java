@@ -6,7 +6,7 @@ import java.util.List;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
-import apidrive.directory.share.Links;
+import apidrive.directory.features.share.Links;
 import apidrive.http.Answer;
 import apidrive.http.RequestScope;
 import apidrive.http.download.ByteRanges;

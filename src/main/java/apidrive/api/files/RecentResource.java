@@ -2,8 +2,8 @@ package apidrive.api.files;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.log.RecentFiles;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.files.log.RecentFiles;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;

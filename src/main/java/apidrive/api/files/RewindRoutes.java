@@ -5,11 +5,11 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.util.Optional;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.FilePath;
-import apidrive.directory.rewind.Chart;
-import apidrive.directory.rewind.Preview;
-import apidrive.directory.rewind.Preview.Effect;
-import apidrive.directory.rewind.Rewind;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.files.rewind.Chart;
+import apidrive.directory.files.rewind.Preview;
+import apidrive.directory.files.rewind.Preview.Effect;
+import apidrive.directory.files.rewind.Rewind;
 import apidrive.drive.PastFiles;
 import apidrive.http.Answer;
 

@@ -5,8 +5,8 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.directory.FileStat;
-import apidrive.directory.FileVersion;
+import apidrive.directory.files.version.FileStat;
+import apidrive.directory.files.version.FileVersion;
 import apidrive.http.Fields;
 import jakarta.servlet.http.HttpServletRequest;
 

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
 
 /**
  * The posted selections for zip files, as bodies, which take less memory than their parsed names. When they are too

@@ -7,9 +7,9 @@ import java.util.Optional;
 import apidrive.common.job.SleepingJob;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
-import apidrive.directory.connection.DirectoryConnection;
-import apidrive.directory.connection.DirectoryCopies;
-import apidrive.directory.dump.DumpStatus;
+import apidrive.directory.base.connection.DirectoryConnection;
+import apidrive.directory.base.connection.DirectoryCopies;
+import apidrive.directory.dumps.DumpStatus;
 
 /**
  * Reads how safe the directory is, for the admin page and the metrics. This is a job because both must answer at once,

@@ -5,9 +5,9 @@ import java.util.function.Supplier;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.connection.DirectoryIdentity;
-import apidrive.directory.key.JoinRequest;
-import apidrive.directory.key.JoinTokens;
+import apidrive.directory.base.connection.DirectoryIdentity;
+import apidrive.directory.people.join.JoinRequest;
+import apidrive.directory.people.join.JoinTokens;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;

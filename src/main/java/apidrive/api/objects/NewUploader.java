@@ -5,11 +5,11 @@ import java.sql.SQLException;
 import java.util.List;
 
 import apidrive.common.owner.Owner;
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Credentials;
-import apidrive.directory.right.Caller;
-import apidrive.directory.right.Subjects;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.base.right.Subjects;
+import apidrive.directory.base.secret.Secret;
+import apidrive.directory.people.credential.Credentials;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
 import apidrive.object.Uploader;

@@ -14,21 +14,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.HEAD;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.PUT;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MediaType;
-import jakarta.ws.rs.core.Response;
-
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.tree.Label;
@@ -39,7 +24,7 @@ import apidrive.common.wire.Disposition;
 import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.Lifetime;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.right.Caller;
 import apidrive.drive.upload.UploadLimit;
 import apidrive.http.RequestScope;
 import apidrive.http.UploadRequest;
@@ -59,6 +44,20 @@ import apidrive.object.owner.Room;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
 import apidrive.object.write.ObjectWriter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HEAD;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
 
 /** Stores, returns and deletes objects of any size. */
 @Path("/api/drive/object")

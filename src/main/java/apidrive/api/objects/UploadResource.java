@@ -9,24 +9,10 @@ import java.io.InputStream;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.HEAD;
-import jakarta.ws.rs.OPTIONS;
-import jakarta.ws.rs.PATCH;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.Response;
-
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.owner.Owner;
 import apidrive.common.tree.Label;
-import apidrive.directory.right.CredentialLimit;
+import apidrive.directory.base.right.CredentialLimit;
 import apidrive.drive.upload.UploadLimit;
 import apidrive.http.HttpDate;
 import apidrive.http.PlainTypeFilter;
@@ -40,6 +26,19 @@ import apidrive.object.resumable.Upload;
 import apidrive.object.resumable.UploadMetadata;
 import apidrive.object.resumable.Uploads;
 import apidrive.object.write.ObjectWriter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.HEAD;
+import jakarta.ws.rs.OPTIONS;
+import jakarta.ws.rs.PATCH;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
 
 /**
  * Resumable uploads with the tus protocol 1.0 and its extensions creation, creation-with-upload,

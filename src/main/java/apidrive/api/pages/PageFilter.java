@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Digest;
-import apidrive.directory.policy.Policies;
+import apidrive.directory.features.policy.Policies;
 import apidrive.http.RequestPath;
 import apidrive.http.form.Form;
 import apidrive.http.route.Route;

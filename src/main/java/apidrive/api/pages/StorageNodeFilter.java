@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import apidrive.directory.connection.ServingNodes;
+import apidrive.directory.base.connection.ServingNodes;
 import apidrive.http.Answer;
 import apidrive.http.RequestMetrics;
 import apidrive.http.RequestPath;

@@ -13,7 +13,7 @@ import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.access.CannedAcl;
+import apidrive.directory.features.access.CannedAcl;
 import apidrive.http.Answer;
 
 /** Answers {@code ?acl} of a bucket or an object. Every ACL gives the owner full control, and equals a canned one. */

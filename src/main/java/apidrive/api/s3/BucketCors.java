@@ -8,7 +8,7 @@ import java.util.Optional;
 
 import apidrive.api.s3.convert.CorsRule;
 import apidrive.api.s3.format.S3Error;
-import apidrive.directory.s3.BucketSettings;
+import apidrive.directory.protocols.s3.BucketSettings;
 import apidrive.http.Answer;
 
 /** Answers {@code ?cors}. */

@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.s3.LifecycleRule;
-import apidrive.directory.s3.LifecycleRule.Current;
-import apidrive.directory.s3.LifecycleRule.Filter;
-import apidrive.directory.s3.LifecycleRule.Noncurrent;
+import apidrive.directory.protocols.s3.LifecycleRule;
+import apidrive.directory.protocols.s3.LifecycleRule.Current;
+import apidrive.directory.protocols.s3.LifecycleRule.Filter;
+import apidrive.directory.protocols.s3.LifecycleRule.Noncurrent;
 import apidrive.http.Answer;
 
 /** Answers {@code ?lifecycle}, and tells clients when their objects and uploads expire. */

@@ -17,8 +17,8 @@ import apidrive.api.s3.request.S3Request;
 import apidrive.common.name.BucketName;
 import apidrive.common.sql.Page;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.listing.Entry;
-import apidrive.directory.s3.Multipart;
+import apidrive.directory.files.listing.Entry;
+import apidrive.directory.protocols.multipart.Multipart;
 import apidrive.http.Answer;
 
 /** Answers ListBuckets and ListMultipartUploads. */

@@ -15,9 +15,9 @@ import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.common.name.BucketName;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.Bucket;
-import apidrive.directory.access.CannedAcl;
-import apidrive.directory.s3.BucketSettings;
+import apidrive.directory.features.access.CannedAcl;
+import apidrive.directory.files.lookup.Bucket;
+import apidrive.directory.protocols.s3.BucketSettings;
 import apidrive.http.Answer;
 
 /** Creates and deletes buckets, and answers for their location and versioning. */

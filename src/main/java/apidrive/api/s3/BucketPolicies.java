@@ -14,8 +14,8 @@ import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.common.wire.Format;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.access.AccessControls;
-import apidrive.directory.access.BucketAccess;
+import apidrive.directory.features.access.AccessControls;
+import apidrive.directory.features.access.BucketAccess;
 import apidrive.http.Answer;
 
 /** Answers for the policy of a bucket, its public access block, and its ownership controls. */

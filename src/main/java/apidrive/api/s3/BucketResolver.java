@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 
 import apidrive.api.s3.request.Operation;
 import apidrive.api.s3.request.S3Request;
-import apidrive.directory.FilePath;
-import apidrive.directory.access.BucketNames;
-import apidrive.directory.account.Identity;
-import apidrive.directory.right.BucketAction;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.BucketAction;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.access.BucketNames;
 import apidrive.drive.Drive;
 
 /**

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 import apidrive.api.s3.convert.CorsRule;
 import apidrive.common.name.BucketName;
-import apidrive.directory.access.BucketNames;
-import apidrive.directory.account.Identity;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.features.access.BucketNames;
 import apidrive.http.Answer;
 import apidrive.http.auth.AuthHeaders;
 import jakarta.servlet.http.HttpServletRequest;

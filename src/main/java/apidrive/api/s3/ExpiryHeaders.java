@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLEncoder;
 
-import apidrive.directory.s3.KeyVersion;
-import apidrive.directory.s3.LifecycleRule.Expiry;
-import apidrive.directory.s3.Multipart;
+import apidrive.directory.protocols.multipart.Multipart;
+import apidrive.directory.protocols.s3.KeyVersion;
+import apidrive.directory.protocols.s3.LifecycleRule.Expiry;
 import apidrive.http.Answer;
 import apidrive.http.HttpDate;
 

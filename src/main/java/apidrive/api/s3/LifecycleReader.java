@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 
 import apidrive.api.s3.format.S3Error;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.s3.LifecycleRule;
-import apidrive.directory.s3.LifecycleRule.Current;
-import apidrive.directory.s3.LifecycleRule.Filter;
-import apidrive.directory.s3.LifecycleRule.Noncurrent;
-import apidrive.directory.s3.ObjectKey;
+import apidrive.directory.protocols.s3.LifecycleRule;
+import apidrive.directory.protocols.s3.LifecycleRule.Current;
+import apidrive.directory.protocols.s3.LifecycleRule.Filter;
+import apidrive.directory.protocols.s3.LifecycleRule.Noncurrent;
+import apidrive.directory.protocols.s3.ObjectKey;
 
 /**
  * Reads the rules of a {@code LifecycleConfiguration}. It refuses every element that it does not know, because a rule

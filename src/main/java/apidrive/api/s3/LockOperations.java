@@ -1,7 +1,7 @@
 package apidrive.api.s3;
 
 import static apidrive.api.s3.format.S3Error.MALFORMED_XML;
-import static apidrive.directory.s3.DefaultRetention.DAYS_PER_YEAR;
+import static apidrive.directory.protocols.s3.DefaultRetention.DAYS_PER_YEAR;
 import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 
 import java.util.Optional;
@@ -10,9 +10,9 @@ import apidrive.api.s3.convert.LockHeaders;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.ObjectLock;
-import apidrive.directory.s3.BucketLocks;
-import apidrive.directory.s3.DefaultRetention;
+import apidrive.directory.files.version.ObjectLock;
+import apidrive.directory.protocols.s3.BucketLocks;
+import apidrive.directory.protocols.s3.DefaultRetention;
 import apidrive.http.Answer;
 
 /** Answers for the object lock of a bucket, and for the retention and the legal hold of a version. */

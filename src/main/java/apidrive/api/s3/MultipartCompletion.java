@@ -17,9 +17,9 @@ import apidrive.api.s3.format.S3Error;
 import apidrive.common.gate.RequestClass;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.Precondition;
-import apidrive.directory.s3.Multipart;
-import apidrive.directory.s3.Multiparts;
+import apidrive.directory.files.version.Precondition;
+import apidrive.directory.protocols.multipart.Multipart;
+import apidrive.directory.protocols.multipart.Multiparts;
 import apidrive.http.Answer;
 
 /** Completes a multipart upload. A repeated request gets the first result, and writes nothing. */

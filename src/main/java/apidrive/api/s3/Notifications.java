@@ -16,8 +16,8 @@ import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.common.text.LowerCase;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.webhook.EventFilter;
-import apidrive.directory.webhook.EventFilter.Kind;
+import apidrive.directory.features.webhook.EventFilter;
+import apidrive.directory.features.webhook.EventFilter.Kind;
 import apidrive.http.Answer;
 
 /** Answers {@code ?notification}. As in MinIO, each webhook of the bucket is a queue, which must exist already. */

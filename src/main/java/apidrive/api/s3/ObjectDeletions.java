@@ -16,7 +16,7 @@ import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.s3.KeyDeletions.Deletion;
+import apidrive.directory.protocols.s3.KeyDeletions.Deletion;
 import apidrive.http.Answer;
 import com.google.common.collect.Lists;
 

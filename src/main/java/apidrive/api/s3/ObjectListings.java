@@ -14,10 +14,10 @@ import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.common.sql.Page;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.s3.KeyListing.Line;
-import apidrive.directory.s3.KeyQuery;
-import apidrive.directory.s3.KeyVersion;
-import apidrive.directory.s3.ListedKey;
+import apidrive.directory.protocols.s3.KeyListing.Line;
+import apidrive.directory.protocols.s3.KeyQuery;
+import apidrive.directory.protocols.s3.KeyVersion;
+import apidrive.directory.protocols.s3.ListedKey;
 import apidrive.http.Answer;
 
 /** Answers ListObjects, ListObjectsV2 and ListObjectVersions. A page continues after its last key or common prefix. */

@@ -25,7 +25,7 @@ import apidrive.api.s3.request.VerifiedBody;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.BulkInput;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.account.Identity;
+import apidrive.directory.base.identity.Identity;
 import apidrive.http.Answer;
 import apidrive.http.form.FilePart;
 import apidrive.http.form.Form;

@@ -6,8 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import apidrive.api.s3.convert.XmlKeys;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.right.Caller;
-import apidrive.directory.s3.ObjectKey;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.protocols.s3.ObjectKey;
 import apidrive.drive.Drive;
 import apidrive.http.Answer;
 

@@ -17,8 +17,8 @@ import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.wire.HeaderText;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.s3.BucketSettings;
-import apidrive.directory.s3.KeyVersion;
+import apidrive.directory.protocols.s3.BucketSettings;
+import apidrive.directory.protocols.s3.KeyVersion;
 import apidrive.http.Answer;
 import apidrive.http.FileUrl;
 

@@ -2,17 +2,17 @@ package apidrive.api.signon;
 
 import static apidrive.common.problem.Problem.NOT_FOUND;
 import static apidrive.common.problem.Problem.WOULD_LOCK_OUT;
-import static apidrive.directory.provider.ProviderKind.OIDC;
+import static apidrive.directory.people.provider.ProviderKind.OIDC;
 
 import java.util.List;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
-import apidrive.directory.provider.CheckStep;
-import apidrive.directory.provider.Provider;
-import apidrive.directory.provider.ProviderLinks;
-import apidrive.directory.provider.Providers;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.people.provider.CheckStep;
+import apidrive.directory.people.provider.Provider;
+import apidrive.directory.people.provider.ProviderLinks;
+import apidrive.directory.people.provider.Providers;
 import apidrive.http.auth.AccessFilter;
 import apidrive.http.oidc.Claims;
 import apidrive.http.oidc.OidcCheck;

@@ -7,11 +7,11 @@ import static apidrive.common.problem.Problem.NOT_FOUND;
 import java.util.Optional;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.provider.Provider;
-import apidrive.directory.provider.ProviderKind;
-import apidrive.directory.provider.Providers;
-import apidrive.directory.secret.JwtSigner;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.JwtSigner;
+import apidrive.directory.base.secret.Secret;
+import apidrive.directory.people.provider.Provider;
+import apidrive.directory.people.provider.ProviderKind;
+import apidrive.directory.people.provider.Providers;
 import apidrive.http.Fields;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;

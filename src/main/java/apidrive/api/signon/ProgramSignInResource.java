@@ -2,9 +2,9 @@ package apidrive.api.signon;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Devices;
-import apidrive.directory.account.Identity;
-import apidrive.directory.account.ProgramSignIns;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.people.credential.Devices;
+import apidrive.directory.people.signin.ProgramSignIns;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;

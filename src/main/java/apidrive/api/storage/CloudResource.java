@@ -9,10 +9,10 @@ import java.util.UUID;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.right.Caller;
-import apidrive.directory.store.Store;
-import apidrive.directory.store.StoreKind;
-import apidrive.directory.store.Stores;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.store.Store;
+import apidrive.directory.features.store.StoreKind;
+import apidrive.directory.features.store.Stores;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import apidrive.piece.cloud.CloudSettings;

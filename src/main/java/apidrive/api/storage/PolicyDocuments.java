@@ -8,9 +8,9 @@ import java.util.Optional;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Durations;
 import apidrive.common.wire.Lifetime;
-import apidrive.directory.store.Layout;
-import apidrive.directory.store.Location;
-import apidrive.directory.store.StoragePolicy;
+import apidrive.directory.features.store.Layout;
+import apidrive.directory.features.store.Location;
+import apidrive.directory.features.store.StoragePolicy;
 import apidrive.http.Fields;
 
 /** Reads and writes storage policies as JSON. */

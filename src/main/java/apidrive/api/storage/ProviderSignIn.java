@@ -6,10 +6,10 @@ import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.directory.account.LoginThrottle;
-import apidrive.directory.account.Sessions;
-import apidrive.directory.policy.DrivePolicy;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.policy.DrivePolicy;
+import apidrive.directory.people.credential.Sessions;
+import apidrive.directory.people.signin.LoginThrottle;
 import apidrive.http.auth.Authenticator;
 import apidrive.piece.cloud.CloudAccounts;
 import apidrive.piece.cloud.Clouds;

@@ -5,9 +5,9 @@ import java.util.Optional;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.right.Caller;
-import apidrive.directory.store.StoreVerification;
-import apidrive.directory.store.Stores;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.store.StoreVerification;
+import apidrive.directory.features.store.Stores;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;

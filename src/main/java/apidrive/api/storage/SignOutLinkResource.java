@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Sessions;
+import apidrive.directory.people.credential.Sessions;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;

@@ -6,9 +6,9 @@ import java.util.TreeMap;
 
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
-import apidrive.directory.right.Caller;
-import apidrive.directory.store.StorageReport;
-import apidrive.directory.store.Store;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.store.StorageReport;
+import apidrive.directory.features.store.Store;
 import apidrive.piece.StorageStatus;
 
 /**

@@ -5,11 +5,11 @@ import java.util.Optional;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.FilePath;
-import apidrive.directory.right.Caller;
-import apidrive.directory.webhook.EventFilter;
-import apidrive.directory.webhook.Webhook;
-import apidrive.directory.webhook.Webhooks;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.webhook.EventFilter;
+import apidrive.directory.features.webhook.Webhook;
+import apidrive.directory.features.webhook.Webhooks;
 import apidrive.drive.webhook.Receivers;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;

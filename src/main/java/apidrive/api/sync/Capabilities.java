@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.policy.LinkRules;
+import apidrive.directory.features.policy.LinkRules;
 
 /** The features that this server announces. An app uses whatever is announced, so this lists only what is built. */
 final class Capabilities {

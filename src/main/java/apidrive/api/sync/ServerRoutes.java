@@ -5,7 +5,7 @@ import java.util.Map;
 import apidrive.api.sync.ocs.Ocs;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.policy.Policies;
+import apidrive.directory.features.policy.Policies;
 import apidrive.http.Answer;
 import apidrive.http.route.Route;
 

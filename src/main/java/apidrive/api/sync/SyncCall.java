@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-import apidrive.directory.account.Identity;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.right.Caller;
 import apidrive.http.RequestPath;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;

@@ -6,8 +6,8 @@ import java.util.Map;
 
 import apidrive.api.sync.ocs.Ocs;
 import apidrive.common.wire.Document;
-import apidrive.directory.right.Caller;
-import apidrive.directory.sync.Profiles;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.protocols.sync.Profiles;
 import apidrive.http.Answer;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.route.Route;

@@ -1,6 +1,6 @@
 package apidrive.app.launch;
 
-import apidrive.app.AdminAccess;
+import apidrive.backup.keys.AdminAccess;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;

@@ -5,9 +5,9 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import apidrive.app.AdminAccess;
 import apidrive.backup.Backups;
 import apidrive.backup.Console;
+import apidrive.backup.keys.AdminAccess;
 import apidrive.backup.storage.BackupLocation;
 import apidrive.backup.storage.BackupTarget;
 import apidrive.client.cli.CommandFailure;

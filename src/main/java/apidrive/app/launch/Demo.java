@@ -14,8 +14,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.app.postgres.EmbeddedDatabase;
 import apidrive.common.job.Threads;
+import apidrive.postgres.embedded.EmbeddedDatabase;
 
 /**
  * The nodes of a demo and their PostgreSQL. They all stop when this process exits or is killed, PostgreSQL last. The

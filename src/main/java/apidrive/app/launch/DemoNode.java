@@ -18,15 +18,15 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
-import apidrive.app.AdminAccess;
-import apidrive.app.postgres.EmbeddedDatabase;
-import apidrive.app.postgres.Tenant;
+import apidrive.backup.keys.AdminAccess;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.SecretFile;
 import apidrive.common.config.Setting;
 import apidrive.common.config.Settings;
 import apidrive.common.os.OperatingSystem;
+import apidrive.postgres.embedded.EmbeddedDatabase;
+import apidrive.postgres.embedded.Tenant;
 
 /** One node of a demo: its folder with settings, passwords and log, and its process. */
 final class DemoNode {

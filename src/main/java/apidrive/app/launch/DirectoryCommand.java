@@ -5,10 +5,10 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.Scanner;
 
-import apidrive.app.recovery.DirectoryRestore;
-import apidrive.app.recovery.DirectoryTool;
-import apidrive.app.recovery.NewPasswords;
-import apidrive.app.recovery.TakeOver;
+import apidrive.backup.recovery.DirectoryRestore;
+import apidrive.backup.recovery.DirectoryTool;
+import apidrive.backup.recovery.NewPasswords;
+import apidrive.backup.recovery.TakeOver;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import picocli.CommandLine;

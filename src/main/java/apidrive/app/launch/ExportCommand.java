@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import apidrive.app.backup.Export;
 import apidrive.backup.Console;
+import apidrive.backup.restore.Export;
 import apidrive.backup.storage.BackupLocation;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;

@@ -1,6 +1,6 @@
 package apidrive.app.launch;
 
-import apidrive.app.AdminAccess;
+import apidrive.backup.keys.AdminAccess;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.login.AdminOptions;
 import apidrive.client.login.SessionOptions;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import apidrive.app.keys.KeyReplacement;
+import apidrive.backup.keys.KeyReplacement;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import picocli.CommandLine;

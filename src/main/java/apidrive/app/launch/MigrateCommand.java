@@ -2,11 +2,11 @@ package apidrive.app.launch;
 
 import java.util.List;
 
-import apidrive.app.database.NodeDatabase;
 import apidrive.backup.Console;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.ConfigReader;
+import apidrive.postgres.database.NodeDatabase;
 import picocli.CommandLine.Command;
 
 /** {@code migrate}: lets a DBA create or upgrade the tables, so that no node needs the owner's password. */

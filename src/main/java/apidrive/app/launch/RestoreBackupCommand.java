@@ -3,8 +3,8 @@ package apidrive.app.launch;
 import java.io.IOException;
 import java.util.Optional;
 
-import apidrive.app.backup.BackupRestore;
 import apidrive.backup.Console;
+import apidrive.backup.restore.BackupRestore;
 import apidrive.backup.storage.BackupLocation;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;

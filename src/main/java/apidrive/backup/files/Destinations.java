@@ -12,10 +12,10 @@ import java.util.Optional;
 import apidrive.common.name.FileName;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
-import apidrive.directory.FilePath;
-import apidrive.directory.backup.IndexedEntry;
-import apidrive.directory.listing.Listing;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.dumps.catalog.IndexedEntry;
+import apidrive.directory.files.listing.Listing;
 
 /** Chooses where a file or folder comes back: under its own name if that is free, and else beside the present one. */
 record Destinations(Database database, Caller caller) {

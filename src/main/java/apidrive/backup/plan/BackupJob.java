@@ -10,12 +10,12 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-import apidrive.api.admin.drive.BackupResource;
 import apidrive.backup.BackupRun;
 import apidrive.backup.BackupSource;
 import apidrive.backup.Backups;
 import apidrive.backup.Console;
 import apidrive.backup.RestorePoints;
+import apidrive.backup.source.BackupResource;
 import apidrive.backup.storage.BackupTarget;
 import apidrive.client.cli.CommandFailure;
 import apidrive.cluster.release.DeletionPause;
@@ -25,9 +25,9 @@ import apidrive.common.job.Threads;
 import apidrive.common.name.Printable;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.backup.BackupStatus;
-import apidrive.directory.backup.GoodBackup;
-import apidrive.directory.connection.GuardedClock;
+import apidrive.directory.base.connection.GuardedClock;
+import apidrive.directory.dumps.catalog.BackupStatus;
+import apidrive.directory.dumps.catalog.GoodBackup;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

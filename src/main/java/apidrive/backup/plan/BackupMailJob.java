@@ -11,7 +11,7 @@ import apidrive.common.job.Job;
 import apidrive.common.mail.Mail;
 import apidrive.common.mail.Mailer;
 import apidrive.common.sql.Database;
-import apidrive.directory.backup.BackupStatus;
+import apidrive.directory.dumps.catalog.BackupStatus;
 
 /**
  * Tells the administrators when backups get into trouble, and again each week while that lasts. A new drive has a day

@@ -27,10 +27,10 @@ import apidrive.common.sql.Sql;
 import apidrive.common.text.LowerCase;
 import apidrive.common.text.UpperCase;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.account.AccessKeys;
-import apidrive.directory.account.Audit;
-import apidrive.directory.backup.BackupStatus;
-import apidrive.directory.secret.MasterKey;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.secret.MasterKey;
+import apidrive.directory.dumps.catalog.BackupStatus;
+import apidrive.directory.people.credential.AccessKeys;
 
 /**
  * Stores the plan, and opens its target on this node. Thread-safe.

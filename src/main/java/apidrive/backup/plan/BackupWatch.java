@@ -5,8 +5,8 @@ import java.util.Optional;
 
 import apidrive.common.health.Check;
 import apidrive.common.text.Phrases;
-import apidrive.directory.backup.BackupStatus;
-import apidrive.directory.backup.GoodBackup;
+import apidrive.directory.dumps.catalog.BackupStatus;
+import apidrive.directory.dumps.catalog.GoodBackup;
 
 /** Checks that the drive has a recent, good backup, whether the schedule or the command made it. Thread-safe. */
 public final class BackupWatch {

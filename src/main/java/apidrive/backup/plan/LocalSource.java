@@ -10,15 +10,15 @@ import java.util.function.Supplier;
 import apidrive.backup.BackupSource;
 import apidrive.backup.Backups;
 import apidrive.backup.Retries;
+import apidrive.backup.source.SegmentReader;
+import apidrive.backup.source.Snapshot;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.SqlFailure;
-import apidrive.directory.Contents;
-import apidrive.directory.backup.CatalogItem;
-import apidrive.directory.dump.SpaceLeavingOutput;
-import apidrive.directory.secret.MasterKey;
-import apidrive.drive.backup.SegmentReader;
-import apidrive.drive.backup.Snapshot;
+import apidrive.directory.base.secret.MasterKey;
+import apidrive.directory.dumps.SpaceLeavingOutput;
+import apidrive.directory.dumps.catalog.CatalogItem;
+import apidrive.directory.files.content.Contents;
 
 /** Reads the drive for a backup that this node makes. The caller holds back releases. */
 public record LocalSource(Database directory, Supplier<MasterKey> masterKey, SegmentReader segments)

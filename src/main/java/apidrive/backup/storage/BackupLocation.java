@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
-import apidrive.directory.store.StoreKind;
+import apidrive.directory.features.store.StoreKind;
 import apidrive.piece.cloud.CloudSettings;
 
 /**

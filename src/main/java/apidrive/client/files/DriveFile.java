@@ -26,7 +26,7 @@ public record DriveFile(Document document, Optional<EncryptedDownload> encrypted
     private static final Pattern TAG = Pattern.compile("[0-9a-f]{64}(-\\d{1,5})?");
 
     /** Asks the server for the file's {@code ?info}. Throws a {@link CommandFailure}. */
-    interface Info {
+    public interface Info {
         Document get() throws InterruptedException;
     }
     /** Describes a folder. */
@@ -68,7 +68,7 @@ public record DriveFile(Document document, Optional<EncryptedDownload> encrypted
     }
 
     /** Returns a note for the user if the file has a Content-Encoding, which downloads do not decode. */
-    Optional<String> encodingNote() {
+    public Optional<String> encodingNote() {
         return document.text("ContentEncoding").map(encoding -> Table.printable(
                 name() + " was stored with Content-Encoding: " + encoding + "; its bytes are not decoded"));
     }
@@ -107,7 +107,7 @@ public record DriveFile(Document document, Optional<EncryptedDownload> encrypted
     }
 
     /** The SHA-256 or composite hash of the bytes that the server has. Throws MALFORMED. */
-    String storedTag() {
+    public String storedTag() {
         return document.text("ETag").map(tag -> tag.replace("\"", "")).filter(TAG.asMatchPredicate())
                 .orElseThrow(() -> MALFORMED.because("the server gives no hash of '"
                         + Table.printable(name()) + "'"));

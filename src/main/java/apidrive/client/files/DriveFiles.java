@@ -19,6 +19,7 @@ import apidrive.client.cli.Progress;
 import apidrive.client.cli.Table;
 import apidrive.client.crypto.SpaceKey;
 import apidrive.client.files.Change.Outcome;
+import apidrive.client.files.copy.LocalListing;
 import apidrive.client.http.Http;
 import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
@@ -43,7 +44,7 @@ public final class DriveFiles {
         this.requests = new FileRequests(http, server, defaultSpace, secret);
     }
 
-    FileRequests requests() {
+    public FileRequests requests() {
         return requests;
     }
 
@@ -125,7 +126,7 @@ public final class DriveFiles {
     }
 
     /** Passes all files and folders in a folder to {@code entries}; {@code isRecursive} includes its subfolders. */
-    void list(DrivePath folder, boolean isRecursive, Consumer<DriveFile> entries) throws InterruptedException {
+    public void list(DrivePath folder, boolean isRecursive, Consumer<DriveFile> entries) throws InterruptedException {
         Optional<Decryption> decryption = decryption(folder);
         List<DriveFile> stored = new ArrayList<>();
         listStored(folder, isRecursive, decryption.isPresent() ? stored::add : entries);
@@ -169,7 +170,7 @@ public final class DriveFiles {
     }
 
     /** Copies a file or folder; a file at {@code to} gets a new version. Does not throw on an error response. */
-    ServerResponse copy(DrivePath from, DrivePath to) throws InterruptedException {
+    public ServerResponse copy(DrivePath from, DrivePath to) throws InterruptedException {
         // A second copy of a folder is refused, because its target exists.
         return transfer("copy", from, to, () -> from.isFolder() ? Outcome.REPEAT : copied(require(from), to));
     }
@@ -233,7 +234,7 @@ public final class DriveFiles {
     }
 
     /** Returns the answer if it is a success. Otherwise throws a {@link CommandFailure} that names the path. */
-    static ServerResponse requireSuccess(DrivePath path, ServerResponse answer) {
+    public static ServerResponse requireSuccess(DrivePath path, ServerResponse answer) {
         if (answer.status() == BAD_REQUEST && answer.problem().isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, Table.printable(path.toString()) + ": the web server refuses "
                     + "this path; see 'Special characters' in the documentation of files");
@@ -292,7 +293,7 @@ public final class DriveFiles {
     }
 
     /** Describes a file by the answer to a HEAD request. */
-    static DriveFile file(String name, ServerResponse head, DriveFile.Info info) {
+    public static DriveFile file(String name, ServerResponse head, DriveFile.Info info) {
         Optional<String> stored = head.headers().firstValue("Last-Modified")
                 .map(date -> ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant().toString());
         return new DriveFile(new Document().with("Name", name).with("Kind", "file")

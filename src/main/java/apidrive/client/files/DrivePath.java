@@ -48,12 +48,12 @@ public record DrivePath(Optional<String> space, String path) {
         return new DrivePath(space, String.join("/", names) + (text.endsWith("/") && !names.isEmpty() ? "/" : ""));
     }
 
-    boolean isFolder() {
+    public boolean isFolder() {
         return path.isEmpty() || path.endsWith("/");
     }
 
     /** The last name without a slash; empty for the top folder. */
-    String name() {
+    public String name() {
         String file = asFile().path;
         return file.substring(file.lastIndexOf('/') + 1);
     }

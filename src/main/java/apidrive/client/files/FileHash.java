@@ -30,7 +30,7 @@ public record FileHash(String tag, List<Long> partSizes) {
         return Stream.concat(Stream.of(tag), partSizes.stream().map(String::valueOf)).collect(Collectors.joining(" "));
     }
 
-    boolean matches(Path local) throws IOException {
+    public boolean matches(Path local) throws IOException {
         return TagHasher.tag(local, partSizes).equals(tag);
     }
 }

@@ -23,7 +23,7 @@ import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Format;
 
 /** Sends the requests of {@link DriveFiles}: encrypts their paths, and confirms changes with an unknown outcome. */
-final class FileRequests {
+public final class FileRequests {
     private static final int MAX_ANSWER_BYTES = 16 << 20;  // room for a page of 1,000 entries with long paths
     private static final int SERVER_ERROR = 500;
 
@@ -42,7 +42,7 @@ final class FileRequests {
         this.keys = new SpaceKeys(http, server);
     }
 
-    Http http() {
+    public Http http() {
         return http;
     }
 
@@ -61,7 +61,7 @@ final class FileRequests {
     }
 
     /** Asks for the headers of a file as it will remain after a failover; or else returns why that is not known. */
-    CompletableFuture<ServerResponse> confirmedHead(DrivePath path) {
+    public CompletableFuture<ServerResponse> confirmedHead(DrivePath path) {
         return confirm(path).thenCompose(answer -> answer.status() < SERVER_ERROR ? head(path)
                 : CompletableFuture.completedFuture(answer));
     }
@@ -90,13 +90,13 @@ final class FileRequests {
     }
 
     /** Writes a file, or only checks rights and quota if {@code query} says so. */
-    CompletableFuture<ServerResponse> put(DrivePath path, String query, BodyPublisher body,
+    public CompletableFuture<ServerResponse> put(DrivePath path, String query, BodyPublisher body,
             Map<String, String> headers) {
         return http.exchange("PUT", url(path, query), body, headers(headers), MAX_ANSWER_BYTES);
     }
 
     /** Writes a file with the bytes of a stored object. */
-    CompletableFuture<ServerResponse> link(DrivePath path, ChunkId root, Map<String, String> headers) {
+    public CompletableFuture<ServerResponse> link(DrivePath path, ChunkId root, Map<String, String> headers) {
         return http.slowExchange("PUT", url(path, "?root=" + root), headers(headers), MAX_ANSWER_BYTES);
     }
 

@@ -39,7 +39,7 @@ public final class RemoteFileReader {
     }
 
     /** Writes the bytes from {@code position} on. Throws a {@link CommandFailure} if the file changes meanwhile. */
-    void read(DrivePath path, DriveFile file, long position, StreamedBody.Sink sink)
+    public void read(DrivePath path, DriveFile file, long position, StreamedBody.Sink sink)
             throws IOException, InterruptedException {
         if (file.encrypted().isPresent()) {
             file.encrypted().get().read((from, to, stored) -> readStored(path, file, from, to, stored), position,

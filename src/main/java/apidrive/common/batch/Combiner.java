@@ -57,7 +57,7 @@ public final class Combiner<R> {
     }
 
     /** {@code parallelism} transactions of one key begin without waiting. */
-    Combiner(int maxSize, Duration maxWait, int parallelism) {
+    public Combiner(int maxSize, Duration maxWait, int parallelism) {
         this.parallelism = parallelism;
         this.maxSize = maxSize;
         this.maxWait = maxWait;

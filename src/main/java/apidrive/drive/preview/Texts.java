@@ -1,7 +1,9 @@
 package apidrive.drive.preview;
 
-import apidrive.directory.FileVersion;
-import apidrive.directory.thumbnail.ThumbnailStore;
+import java.util.Optional;
+
+import apidrive.directory.features.thumbnail.ThumbnailStore;
+import apidrive.directory.files.version.FileVersion;
 import apidrive.drive.OpenFile;
 import apidrive.parser.FileSource;
 import apidrive.parser.ParserTask;
@@ -10,7 +12,6 @@ import apidrive.parser.UnreadableFile;
 import apidrive.parser.text.ExtractedText;
 import apidrive.parser.text.TextFormat;
 import apidrive.parser.text.TextTask;
-import java.util.Optional;
 
 /** Has a parser process extract the text of files. Stores no text, only why a file has none. Thread-safe. */
 public final class Texts {

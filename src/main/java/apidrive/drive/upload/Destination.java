@@ -3,7 +3,7 @@ package apidrive.drive.upload;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-import apidrive.directory.VersionDraft;
+import apidrive.directory.files.version.VersionDraft;
 
 /**
  * Where an upload goes if it is not simply the file at a path: an S3 key, a part, or a name that depends on the bytes.

@@ -5,8 +5,8 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 
 import apidrive.common.tree.StoredObject;
-import apidrive.directory.Directory;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.files.change.Directory;
 import apidrive.object.Uploader;
 import apidrive.object.write.ObjectCommitter;
 

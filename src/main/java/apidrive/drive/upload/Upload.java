@@ -4,7 +4,7 @@ import java.io.InputStream;
 import java.util.Map;
 
 import apidrive.common.tree.Label;
-import apidrive.directory.FileStat;
+import apidrive.directory.files.version.FileStat;
 import apidrive.object.write.UploadPreconditions;
 
 /**

@@ -17,7 +17,7 @@ import apidrive.common.job.Job;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Outage;
-import apidrive.directory.webhook.Deliveries;
+import apidrive.directory.features.webhook.Deliveries;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.util.Optional;
 
 import apidrive.common.config.PublicAccess;
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Credentials;
-import apidrive.directory.account.Identity;
-import apidrive.directory.account.RecentSignIn;
-import apidrive.directory.connection.DirectoryConnection;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.connection.DirectoryConnection;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.identity.RecentSignIn;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.people.credential.Credentials;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.RequestMetrics;
 import apidrive.http.route.Route;

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.secret.Secret;
-import apidrive.directory.secret.TokenText;
+import apidrive.directory.base.secret.Secret;
+import apidrive.directory.base.secret.TokenText;
 import apidrive.http.RequestPath;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;

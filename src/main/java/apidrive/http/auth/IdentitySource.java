@@ -3,11 +3,11 @@ package apidrive.http.auth;
 import java.util.Optional;
 
 import apidrive.common.sql.Database;
-import apidrive.directory.account.AccessTokens;
-import apidrive.directory.account.Credentials;
-import apidrive.directory.account.Identity;
-import apidrive.directory.account.Sessions;
-import apidrive.directory.secret.JwtSigner;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.secret.JwtSigner;
+import apidrive.directory.people.credential.AccessTokens;
+import apidrive.directory.people.credential.Credentials;
+import apidrive.directory.people.credential.Sessions;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** Looks up the token or cookie of a request. Thread-safe. */

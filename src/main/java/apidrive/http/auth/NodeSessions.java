@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Identity;
-import apidrive.directory.account.Sessions;
-import apidrive.directory.secret.TokenText;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.secret.TokenText;
+import apidrive.directory.people.credential.Sessions;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 
 import apidrive.common.sql.Database;
-import apidrive.directory.account.AccessCheck;
-import apidrive.directory.account.Identity;
-import apidrive.directory.secret.Secret;
-import apidrive.directory.secret.TokenText;
+import apidrive.directory.base.identity.AccessCheck;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.secret.Secret;
+import apidrive.directory.base.secret.TokenText;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 

@@ -2,7 +2,7 @@ package apidrive.http.connection;
 
 import java.util.Optional;
 
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
 import apidrive.http.RequestPath;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.limit.ClientAddressResolver;

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
-import apidrive.directory.FileVersion;
-import apidrive.directory.Precondition;
+import apidrive.directory.files.version.FileVersion;
+import apidrive.directory.files.version.Precondition;
 import apidrive.http.Answer;
 import apidrive.http.Conditions;
 import apidrive.http.HttpDate;

@@ -1,7 +1,7 @@
 package apidrive.http.oidc;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.openid.connect.sdk.Nonce;
 

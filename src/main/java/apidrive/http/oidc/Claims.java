@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import apidrive.directory.provider.Person;
+import apidrive.directory.people.provider.Person;
 
 /** What a provider has said of a person (OpenID Connect Core 1.0 §5.1). */
 public record Claims(Map<String, Object> values, String groupsClaim) {

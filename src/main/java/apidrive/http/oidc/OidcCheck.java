@@ -1,9 +1,9 @@
 package apidrive.http.oidc;
 
 import static apidrive.common.problem.Problem.PROVIDER_FAILED;
-import static apidrive.directory.provider.CheckStep.failed;
-import static apidrive.directory.provider.CheckStep.passed;
-import static apidrive.directory.provider.CheckStep.warning;
+import static apidrive.directory.people.provider.CheckStep.failed;
+import static apidrive.directory.people.provider.CheckStep.passed;
+import static apidrive.directory.people.provider.CheckStep.warning;
 
 import java.net.URI;
 import java.util.ArrayList;
@@ -14,11 +14,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.provider.CheckStep;
-import apidrive.directory.provider.GroupRules;
-import apidrive.directory.provider.Person;
-import apidrive.directory.provider.Provider;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
+import apidrive.directory.people.provider.CheckStep;
+import apidrive.directory.people.provider.GroupRules;
+import apidrive.directory.people.provider.Person;
+import apidrive.directory.people.provider.Provider;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.oauth2.sdk.ErrorObject;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;

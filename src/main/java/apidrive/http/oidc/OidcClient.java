@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import apidrive.directory.provider.Provider;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
+import apidrive.directory.people.provider.Provider;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.JWKSet;

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.provider.GroupRules;
-import apidrive.directory.provider.Provider;
-import apidrive.directory.provider.ProviderKind;
+import apidrive.directory.people.provider.GroupRules;
+import apidrive.directory.people.provider.Provider;
+import apidrive.directory.people.provider.ProviderKind;
 import apidrive.http.Fields;
 import apidrive.piece.cloud.CloudRequest;
 

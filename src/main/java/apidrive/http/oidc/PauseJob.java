@@ -1,15 +1,15 @@
 package apidrive.http.oidc;
 
-import static apidrive.directory.provider.ProviderKind.OIDC;
+import static apidrive.directory.people.provider.ProviderKind.OIDC;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
 import apidrive.common.job.Job;
-import apidrive.directory.provider.CheckStep;
-import apidrive.directory.provider.Providers;
-import apidrive.directory.provider.SignInRules;
+import apidrive.directory.people.provider.CheckStep;
+import apidrive.directory.people.provider.Providers;
+import apidrive.directory.people.provider.SignInRules;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

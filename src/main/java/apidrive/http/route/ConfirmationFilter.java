@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 import apidrive.common.sql.Database;
-import apidrive.directory.connection.UnconfirmedReads;
+import apidrive.directory.base.connection.UnconfirmedReads;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.auth.AuthHeaders;
 import jakarta.servlet.FilterChain;

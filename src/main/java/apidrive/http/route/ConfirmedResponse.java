@@ -6,7 +6,7 @@ import java.io.Writer;
 import java.util.Optional;
 
 import apidrive.common.problem.Problem;
-import apidrive.directory.connection.UnconfirmedReads;
+import apidrive.directory.base.connection.UnconfirmedReads;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.WriteListener;
 import jakarta.servlet.http.HttpServletResponse;

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
 import apidrive.common.text.LowerCase;
-import apidrive.directory.policy.DrivePolicy;
+import apidrive.directory.features.policy.DrivePolicy;
 import apidrive.http.Answer;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.RequestMetrics;

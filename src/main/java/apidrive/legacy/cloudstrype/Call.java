@@ -5,9 +5,9 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import java.util.Optional;
 import java.util.regex.Matcher;
 
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Identity;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.right.Caller;
 import apidrive.http.Answer;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;

@@ -12,7 +12,7 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Durations;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.Lifetime;
-import apidrive.directory.account.Audit;
+import apidrive.directory.base.identity.Audit;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.POST;

@@ -11,7 +11,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
+import apidrive.directory.base.identity.Audit;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;

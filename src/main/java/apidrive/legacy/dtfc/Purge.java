@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.sql.Page;
-import apidrive.directory.listing.Entry;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.files.listing.Entry;
 
 /**
  * Deletes the files of dtfc clients whose hashes are not in a list. The list and the files are read side by side, both

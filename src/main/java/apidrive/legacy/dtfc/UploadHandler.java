@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.common.tree.Label;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.right.Caller;
 import apidrive.drive.Drive;
 import apidrive.drive.upload.Upload;
 import apidrive.http.Conditions;

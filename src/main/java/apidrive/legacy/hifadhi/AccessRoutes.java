@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.legacy.HifadhiSpace;
+import apidrive.directory.protocols.legacy.HifadhiSpace;
 import apidrive.http.Answer;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.legacy.hifadhi.ShardClient.Message;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 
-import apidrive.directory.legacy.HifadhiInstances.Instance;
+import apidrive.directory.protocols.legacy.HifadhiInstances.Instance;
 import apidrive.drive.OpenFile;
 import apidrive.http.Answer;
 import apidrive.legacy.hifadhi.ShardClient.Message;

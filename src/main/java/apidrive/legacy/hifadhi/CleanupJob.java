@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Set;
 
 import apidrive.common.job.Job;
-import apidrive.directory.legacy.HifadhiSpace;
+import apidrive.directory.protocols.legacy.HifadhiSpace;
 
 /** Deletes expired signatures and grants, applies the limit of the cache, and resets its read counters. */
 record CleanupJob(HifadhiSpace space, FileCache cache) implements Job {

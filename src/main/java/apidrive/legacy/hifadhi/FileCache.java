@@ -11,10 +11,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import apidrive.cluster.status.Capacity;
-import apidrive.directory.FilePath;
-import apidrive.directory.WrittenVersion;
-import apidrive.directory.legacy.HifadhiSpace;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.files.version.WrittenVersion;
+import apidrive.directory.protocols.legacy.HifadhiSpace;
 import apidrive.drive.OpenFile;
 import apidrive.object.write.UploadPreconditions;
 

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.common.config.PublicAccess;
-import apidrive.directory.legacy.HifadhiSpace;
-import apidrive.directory.right.Caller;
-import apidrive.directory.right.Subjects;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.base.right.Subjects;
+import apidrive.directory.protocols.legacy.HifadhiSpace;
 import apidrive.http.RequestPath;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.form.Form;

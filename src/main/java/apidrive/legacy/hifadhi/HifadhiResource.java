@@ -6,7 +6,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.legacy.HifadhiInstances;
+import apidrive.directory.protocols.legacy.HifadhiInstances;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;

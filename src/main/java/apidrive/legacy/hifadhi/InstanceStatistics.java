@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import apidrive.cluster.status.Capacity;
 import apidrive.common.config.HifadhiConfig;
 import apidrive.common.wire.Document;
-import apidrive.directory.legacy.HifadhiSpace;
+import apidrive.directory.protocols.legacy.HifadhiSpace;
 
 /** The statistics that instances exchange. Hifadhi says "memory" for disk space, and counts it in GiB here. */
 final class InstanceStatistics {

@@ -6,8 +6,8 @@ import java.util.Optional;
 
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Disposition;
-import apidrive.directory.legacy.HifadhiInstances.Instance;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.protocols.legacy.HifadhiInstances.Instance;
 import apidrive.drive.OpenFile;
 import apidrive.http.Answer;
 import apidrive.http.RequestScope;

@@ -14,7 +14,7 @@ import apidrive.common.config.HifadhiConfig;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.legacy.HifadhiInstances;
+import apidrive.directory.protocols.legacy.HifadhiInstances;
 import apidrive.legacy.hifadhi.ShardClient.Message;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.legacy.HifadhiInstances.Instance;
+import apidrive.directory.protocols.legacy.HifadhiInstances.Instance;
 import apidrive.drive.OpenFile;
 import apidrive.http.Answer;
 import apidrive.http.RequestScope;

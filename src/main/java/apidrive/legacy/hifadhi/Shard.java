@@ -10,8 +10,8 @@ import java.util.function.Function;
 
 import apidrive.common.job.Threads;
 import apidrive.common.wire.Document;
-import apidrive.directory.legacy.HifadhiInstances;
-import apidrive.directory.legacy.HifadhiInstances.Instance;
+import apidrive.directory.protocols.legacy.HifadhiInstances;
+import apidrive.directory.protocols.legacy.HifadhiInstances.Instance;
 import apidrive.legacy.hifadhi.ShardClient.Message;
 
 /** The instances outside this directory, and calls to all of them. Thread-safe. */

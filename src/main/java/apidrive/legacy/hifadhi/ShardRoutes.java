@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import apidrive.common.config.HifadhiConfig;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.legacy.HifadhiInstances;
-import apidrive.directory.legacy.HifadhiInstances.Instance;
+import apidrive.directory.protocols.legacy.HifadhiInstances;
+import apidrive.directory.protocols.legacy.HifadhiInstances.Instance;
 import apidrive.http.Answer;
 import apidrive.legacy.hifadhi.ShardClient.Message;
 

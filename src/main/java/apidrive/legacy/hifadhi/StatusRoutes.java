@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 
 import apidrive.cluster.status.Capacity;
 import apidrive.common.wire.Document;
-import apidrive.directory.FilePath;
-import apidrive.directory.legacy.HifadhiSpace;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.protocols.legacy.HifadhiSpace;
 import apidrive.http.Answer;
 
 /** Describes the instance: its health, its files and its latest requests. */

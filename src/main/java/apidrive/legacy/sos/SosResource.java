@@ -4,7 +4,7 @@ import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
 import apidrive.api.admin.AuditedActions;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
+import apidrive.directory.base.identity.Audit;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;

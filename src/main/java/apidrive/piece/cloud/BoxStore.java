@@ -11,7 +11,7 @@ import java.util.function.Function;
 import apidrive.common.config.CloudConfig.Endpoint;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreUsage;
 import com.github.benmanes.caffeine.cache.Cache;
 import org.apache.hc.core5.http.HttpStatus;
 

@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.directory.account.Account;
-import apidrive.directory.account.ExternalSignIn;
-import apidrive.directory.account.LoginThrottle;
-import apidrive.directory.account.Sessions;
-import apidrive.directory.right.Caller;
-import apidrive.directory.store.Store;
-import apidrive.directory.store.StoreRows;
-import apidrive.directory.store.Stores;
+import apidrive.directory.base.identity.Account;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.store.Store;
+import apidrive.directory.features.store.StoreRows;
+import apidrive.directory.features.store.Stores;
+import apidrive.directory.people.credential.Sessions;
+import apidrive.directory.people.signin.ExternalSignIn;
+import apidrive.directory.people.signin.LoginThrottle;
 
 /**
  * The stores that are accounts with cloud providers, and signing in by them. A store allows a sign-in only if the

@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-import apidrive.directory.store.StoreAddress;
-import apidrive.directory.store.StoreKind;
+import apidrive.directory.features.store.StoreAddress;
+import apidrive.directory.features.store.StoreKind;
 import com.google.common.base.CharMatcher;
 
 /**

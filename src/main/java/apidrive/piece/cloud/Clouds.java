@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.config.CloudConfig;
-import apidrive.directory.store.StoreAddress;
-import apidrive.directory.store.StoreKind;
-import apidrive.directory.store.StoreSecrets;
+import apidrive.directory.features.store.StoreAddress;
+import apidrive.directory.features.store.StoreKind;
+import apidrive.directory.features.store.StoreSecrets;
 import apidrive.piece.ByteStore;
 import apidrive.piece.StoreConnector;
 

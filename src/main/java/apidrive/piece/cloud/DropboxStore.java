@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import apidrive.common.config.CloudConfig.Endpoint;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreUsage;
 import org.apache.hc.core5.http.HttpStatus;
 
 /** Stores each piece as the file {@code apidrive-STORE/KEY} in the app's folder, by the Dropbox API v2. */

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import apidrive.common.config.CloudConfig.Endpoint;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreUsage;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**

@@ -2,8 +2,8 @@ package apidrive.piece.cloud;
 
 import java.util.Map;
 
-import apidrive.directory.store.StoreAddress;
-import apidrive.directory.store.StoreSecrets;
+import apidrive.directory.features.store.StoreAddress;
+import apidrive.directory.features.store.StoreSecrets;
 
 /**
  * A user's consent to use an account with a provider.

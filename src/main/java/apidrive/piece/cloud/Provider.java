@@ -3,7 +3,7 @@ package apidrive.piece.cloud;
 import java.util.Map;
 
 import apidrive.common.config.CloudConfig.Endpoint;
-import apidrive.directory.store.StoreKind;
+import apidrive.directory.features.store.StoreKind;
 
 /** The companies whose accounts can be stores, with their addresses and the narrowest scopes that are enough. */
 public enum Provider {

@@ -10,7 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.common.config.CloudConfig.Endpoint;
-import apidrive.directory.store.StoreSecrets;
+import apidrive.directory.features.store.StoreSecrets;
 import org.apache.hc.core5.http.HttpStatus;
 
 /**

@@ -11,9 +11,9 @@ import java.util.UUID;
 import java.util.concurrent.Semaphore;
 
 import apidrive.common.config.CloudConfig;
-import apidrive.directory.store.StoreAddress;
-import apidrive.directory.store.StoreKind;
-import apidrive.directory.store.StoreSecrets;
+import apidrive.directory.features.store.StoreAddress;
+import apidrive.directory.features.store.StoreKind;
+import apidrive.directory.features.store.StoreSecrets;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
-import apidrive.directory.store.StoreSecrets;
+import apidrive.directory.features.store.StoreSecrets;
 
 /** The secrets of one store in memory, while they are being checked. Thread-safe. */
 final class UnsavedSecrets implements StoreSecrets {

@@ -20,8 +20,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import apidrive.directory.store.StoreAddress;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreAddress;
+import apidrive.directory.features.store.StoreUsage;
 import apidrive.piece.ByteStore;
 
 /**

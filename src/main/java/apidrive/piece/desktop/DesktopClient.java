@@ -9,8 +9,8 @@ import java.util.UUID;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.DesktopProtocol;
 import apidrive.common.wire.Digest;
-import apidrive.directory.store.StoreAddress;
-import apidrive.directory.store.StoreKind;
+import apidrive.directory.features.store.StoreAddress;
+import apidrive.directory.features.store.StoreKind;
 
 /** The program that a member is registered for. */
 public enum DesktopClient {

@@ -9,7 +9,7 @@ import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.common.net.DesktopAddresses;
 import apidrive.common.net.DesktopUrl;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.connection.FullNodeList;
+import apidrive.directory.base.connection.FullNodeList;
 
 /** The full nodes that accept desktop members. Nodes that have left the network do not count. Thread-safe. */
 public record DesktopNodes(FullNodeList list, ClusterView cluster) {

@@ -16,7 +16,7 @@ import apidrive.common.wire.DesktopFrame;
 import apidrive.common.wire.DesktopFrame.Status;
 import apidrive.common.wire.DesktopFrame.Type;
 import apidrive.common.wire.DesktopProtocol;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreUsage;
 import apidrive.piece.ByteStore;
 
 /** A desktop member as a store. The original protocol has one status for all errors, so further commands find out. */

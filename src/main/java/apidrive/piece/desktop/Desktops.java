@@ -15,8 +15,8 @@ import apidrive.common.net.DesktopAddresses;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.DesktopFrame;
-import apidrive.directory.store.StoreAddress;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreAddress;
+import apidrive.directory.features.store.StoreUsage;
 
 /** The members that are connected to this process, each with its newest connection. Thread-safe. */
 public final class Desktops {

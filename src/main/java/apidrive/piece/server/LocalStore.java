@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreUsage;
 
 /** The pieces of one directory in this node's own database. */
 final class LocalStore extends PagedStore {

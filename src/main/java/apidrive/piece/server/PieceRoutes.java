@@ -14,7 +14,7 @@ import apidrive.cluster.release.DirectoryEpochs;
 import apidrive.cluster.release.DirectorySignature;
 import apidrive.cluster.release.DirectorySigner;
 import apidrive.cluster.transport.PeerRoute;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreUsage;
 import apidrive.piece.ByteStore;
 
 /**

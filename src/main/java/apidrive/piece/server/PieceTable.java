@@ -20,7 +20,7 @@ import apidrive.common.sql.Disk;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Chunk;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreUsage;
 import apidrive.piece.ByteStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

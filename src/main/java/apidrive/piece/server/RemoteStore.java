@@ -21,7 +21,7 @@ import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreUsage;
 
 /** The pieces of one directory on another node, reached through its {@link PieceRoutes}. */
 final class RemoteStore extends PagedStore {

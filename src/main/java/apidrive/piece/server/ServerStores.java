@@ -15,7 +15,7 @@ import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.store.StoreAddress;
+import apidrive.directory.features.store.StoreAddress;
 import apidrive.piece.ByteStore;
 import apidrive.piece.StoreConnector;
 

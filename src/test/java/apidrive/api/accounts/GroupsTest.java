@@ -24,7 +24,7 @@ import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
-import apidrive.directory.share.Share;
+import apidrive.directory.features.share.Share;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;

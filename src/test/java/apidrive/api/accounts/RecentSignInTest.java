@@ -21,7 +21,7 @@ import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.problem.Problem;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
+import apidrive.directory.base.identity.Audit;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestAdmin;

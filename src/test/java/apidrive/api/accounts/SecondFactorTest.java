@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
-import apidrive.directory.secret.Totp;
+import apidrive.directory.base.secret.Totp;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;

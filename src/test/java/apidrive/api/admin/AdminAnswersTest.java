@@ -42,7 +42,7 @@ import apidrive.cluster.membership.member.Profile;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
-import apidrive.directory.backup.CatalogItem;
+import apidrive.directory.dumps.catalog.CatalogItem;
 import apidrive.testing.OpenApi;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAdmin;

@@ -13,7 +13,7 @@ import java.util.Map;
 
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
-import apidrive.app.postgres.UnpackedPrograms;
+import apidrive.postgres.embedded.UnpackedPrograms;
 import apidrive.testing.TestAdmin;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;

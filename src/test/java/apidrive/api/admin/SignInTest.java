@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;

@@ -28,7 +28,7 @@ import apidrive.app.Shared;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
 import apidrive.drive.Pictures;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import apidrive.api.sync.SyncApp;
 import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
-import apidrive.directory.ledger.Ledger;
+import apidrive.directory.files.quota.Ledger;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;

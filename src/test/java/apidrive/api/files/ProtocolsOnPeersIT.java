@@ -17,7 +17,7 @@ import java.util.Map;
 import apidrive.app.Shared;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
-import apidrive.directory.connection.DirectoryState;
+import apidrive.directory.base.connection.DirectoryState;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;

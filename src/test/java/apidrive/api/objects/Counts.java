@@ -8,8 +8,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
-import apidrive.app.postgres.EmbeddedDatabase;
 import apidrive.common.sql.Sql;
+import apidrive.postgres.embedded.EmbeddedDatabase;
 
 /** Queries the counters and rows in the embedded PostgreSQL of a running node. */
 public final class Counts {

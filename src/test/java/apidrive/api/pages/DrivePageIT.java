@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
+import apidrive.api.pages.samples.SampleFiles;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
 import apidrive.testing.TestAccounts;

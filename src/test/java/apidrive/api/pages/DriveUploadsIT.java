@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import apidrive.api.pages.proxy.FaultProxy;
+import apidrive.api.pages.proxy.TcpProxy;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
+import apidrive.api.pages.samples.SampleFiles;
 import apidrive.drive.Pictures;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;

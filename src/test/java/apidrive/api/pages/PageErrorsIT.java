@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import apidrive.api.pages.proxy.FaultProxy;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;

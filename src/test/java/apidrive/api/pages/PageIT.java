@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import apidrive.api.pages.proxy.FaultProxy;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.client.ApiDriveCommand;

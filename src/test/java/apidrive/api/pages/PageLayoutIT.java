@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import apidrive.api.pages.proxy.FaultProxy;
 import apidrive.testing.Reply;
 import apidrive.testing.Screen;
 import apidrive.testing.TestClient;

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.api.pages.samples.SampleFiles;
 import apidrive.drive.Pictures;
 import apidrive.parser.text.TestDocuments;
 import org.apache.pdfbox.Loader;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import apidrive.api.pages.proxy.FaultProxy;
 import apidrive.app.TestNode;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
-import apidrive.directory.secret.Totp;
+import apidrive.directory.base.secret.Totp;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestMailServer;
 import org.junit.jupiter.api.Test;

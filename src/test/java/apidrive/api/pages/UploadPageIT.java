@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
+import apidrive.api.pages.proxy.TcpProxy;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Digest;

@@ -22,6 +22,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.api.pages.proxy.FaultProxy;
+import apidrive.api.pages.proxy.TcpProxy;
+import apidrive.api.pages.samples.SampleFiles;
 import apidrive.testing.Reply;
 import apidrive.testing.Screen;
 import apidrive.testing.TestClient;

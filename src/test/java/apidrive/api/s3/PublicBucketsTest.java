@@ -1,6 +1,6 @@
 package apidrive.api.s3;
 
-import static apidrive.directory.access.AccessControls.ENFORCED;
+import static apidrive.directory.features.access.AccessControls.ENFORCED;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.lock;
 import static apidrive.testing.TestAccounts.removeInReview;

@@ -9,7 +9,7 @@ import java.util.UUID;
 
 import apidrive.app.TestNode;
 import apidrive.common.wire.Document;
-import apidrive.directory.secret.TokenText;
+import apidrive.directory.base.secret.TokenText;
 import apidrive.testing.TestClient;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;

@@ -22,7 +22,7 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.app.postgres.UnpackedPrograms;
+import apidrive.postgres.embedded.UnpackedPrograms;
 import apidrive.testing.Browser;
 import apidrive.testing.TestClient;
 import apidrive.testing.Thorough;

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.app.postgres.UnpackedPrograms;
+import apidrive.postgres.embedded.UnpackedPrograms;
 
 /** Runs the packaged WAR in a separate process: {@code java -jar apidrive.war serve}. */
 public final class WarProcess implements AutoCloseable {

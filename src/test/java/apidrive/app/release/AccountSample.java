@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.secret.Totp;
+import apidrive.directory.base.secret.Totp;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFactor;

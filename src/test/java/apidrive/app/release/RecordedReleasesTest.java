@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Properties;
 
 import apidrive.app.TestNode;
-import apidrive.app.backup.BackupRestore;
 import apidrive.backup.Console;
+import apidrive.backup.restore.BackupRestore;
 import apidrive.backup.storage.BackupLocation;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.ConfigReader;

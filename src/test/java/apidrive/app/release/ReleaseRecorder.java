@@ -26,9 +26,9 @@ import apidrive.common.config.SecretFile;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Schema;
 import apidrive.common.sql.SchemaVersion;
-import apidrive.directory.dump.PlainDump;
-import apidrive.directory.secret.MasterKey;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.MasterKey;
+import apidrive.directory.base.secret.Secret;
+import apidrive.directory.dumps.PlainDump;
 import apidrive.testing.TestDatabase;
 import apidrive.testing.TestMailServer;
 

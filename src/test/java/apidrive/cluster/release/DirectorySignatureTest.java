@@ -20,7 +20,7 @@ import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
-import apidrive.directory.connection.DirectoryIdentity;
+import apidrive.directory.base.connection.DirectoryIdentity;
 import org.junit.jupiter.api.Test;
 
 /** Which releases and entries of the block list a node accepts. */

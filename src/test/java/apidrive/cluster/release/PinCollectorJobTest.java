@@ -28,7 +28,7 @@ import apidrive.cluster.replication.replica.ReplicaStores;
 import apidrive.cluster.replication.rpc.RemoteReplicaStore;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.connection.DirectoryIdentity;
+import apidrive.directory.base.connection.DirectoryIdentity;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -22,7 +22,7 @@ import apidrive.cluster.replication.replica.LocalReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.replication.rpc.RemoteReplicaStore;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.connection.DirectoryIdentity;
+import apidrive.directory.base.connection.DirectoryIdentity;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

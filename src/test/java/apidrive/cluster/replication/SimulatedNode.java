@@ -10,7 +10,7 @@ import apidrive.cluster.membership.member.NodeKey;
 import apidrive.cluster.release.DirectorySigner;
 import apidrive.common.placement.Placement;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.connection.DirectoryIdentity;
+import apidrive.directory.base.connection.DirectoryIdentity;
 
 /**
  * A simulated node: its disk and clock, which survive restarts, and its process while it is running. Each has a

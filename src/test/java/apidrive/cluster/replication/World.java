@@ -18,7 +18,7 @@ import apidrive.cluster.release.DirectorySigner;
 import apidrive.cluster.release.PinId;
 import apidrive.common.placement.Placement;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.connection.DirectoryIdentity;
+import apidrive.directory.base.connection.DirectoryIdentity;
 
 /** The nodes of a simulation, the network between them, and the current faults. */
 final class World {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import apidrive.app.TestNode;
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
-import apidrive.directory.thumbnail.ThumbnailCleanupJob;
+import apidrive.directory.features.thumbnail.ThumbnailCleanupJob;
 import apidrive.drive.Pictures;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;

@@ -1,6 +1,6 @@
 package apidrive.drive.webhook;
 
-import static apidrive.directory.Precondition.NONE;
+import static apidrive.directory.files.version.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,18 +12,18 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import apidrive.directory.RowsOnly;
-import apidrive.directory.Spaces;
-import apidrive.directory.backup.RestoreRows;
-import apidrive.directory.history.LogCleanupJob;
-import apidrive.directory.log.Fold;
-import apidrive.directory.rewind.RewindJob;
-import apidrive.directory.rewind.Rewinds;
-import apidrive.directory.secret.MasterKey;
-import apidrive.directory.webhook.Deliveries;
-import apidrive.directory.webhook.EventFilter;
-import apidrive.directory.webhook.EventFilter.Kind;
-import apidrive.directory.webhook.Webhook;
-import apidrive.directory.webhook.Webhooks;
+import apidrive.directory.base.secret.MasterKey;
+import apidrive.directory.dumps.catalog.RestoreRows;
+import apidrive.directory.features.webhook.Deliveries;
+import apidrive.directory.features.webhook.EventFilter;
+import apidrive.directory.features.webhook.EventFilter.Kind;
+import apidrive.directory.features.webhook.Webhook;
+import apidrive.directory.features.webhook.Webhooks;
+import apidrive.directory.files.history.LogCleanupJob;
+import apidrive.directory.files.log.Fold;
+import apidrive.directory.files.rewind.RewindJob;
+import apidrive.directory.files.rewind.Rewinds;
+import apidrive.directory.files.space.Spaces;
 import apidrive.testing.TestReceiver;
 import apidrive.testing.TestReceiver.Request;
 import org.junit.jupiter.api.AfterEach;

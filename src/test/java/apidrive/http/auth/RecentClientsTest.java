@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-import apidrive.directory.FilePath;
-import apidrive.directory.account.Identity;
-import apidrive.directory.right.CredentialLimit;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.CredentialLimit;
 import org.junit.jupiter.api.Test;
 
 class RecentClientsTest {

@@ -34,7 +34,7 @@ import apidrive.app.Shared;
 import apidrive.app.TestNetwork;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
 import apidrive.testing.Reply;
 import apidrive.testing.Rounds;
 import apidrive.testing.TestClient;

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.key.JoinRequest;
-import apidrive.directory.secret.MasterKey;
+import apidrive.directory.base.secret.MasterKey;
+import apidrive.directory.people.join.JoinRequest;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;

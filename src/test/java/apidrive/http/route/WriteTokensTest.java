@@ -22,7 +22,7 @@ import apidrive.DocumentedCommands;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.store.StoreAddress;
-import apidrive.directory.store.StoreKind;
+import apidrive.directory.features.store.StoreAddress;
+import apidrive.directory.features.store.StoreKind;
 import apidrive.piece.ByteStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;

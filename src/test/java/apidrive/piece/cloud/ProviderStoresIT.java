@@ -1,6 +1,6 @@
 package apidrive.piece.cloud;
 
-import static apidrive.directory.store.StoreKind.DROPBOX;
+import static apidrive.directory.features.store.StoreKind.DROPBOX;
 import static java.lang.Thread.State.TIMED_WAITING;
 import static java.lang.Thread.State.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,9 +14,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import apidrive.directory.store.StoreAddress;
-import apidrive.directory.store.StoreSecrets;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreAddress;
+import apidrive.directory.features.store.StoreSecrets;
+import apidrive.directory.features.store.StoreUsage;
 import apidrive.piece.ByteStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
 import apidrive.piece.cloud.TestServer.Call;
 
 /**

@@ -23,7 +23,7 @@ import apidrive.client.Cli;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.cluster.release.DirectorySignature;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.connection.DirectoryIdentity;
+import apidrive.directory.base.connection.DirectoryIdentity;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDesktop;
 import org.junit.jupiter.api.Test;

@@ -39,7 +39,7 @@ import apidrive.client.Cli;
 import apidrive.common.config.TlsFiles;
 import apidrive.common.tls.PemFiles;
 import apidrive.common.wire.Document;
-import apidrive.directory.account.Accounts;
+import apidrive.directory.people.account.Accounts;
 import apidrive.testing.Ports;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;

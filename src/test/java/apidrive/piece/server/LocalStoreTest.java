@@ -20,7 +20,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
 import apidrive.common.sql.ExternalDisk;
 import apidrive.common.wire.Chunk;
-import apidrive.directory.store.StoreUsage;
+import apidrive.directory.features.store.StoreUsage;
 import apidrive.piece.ByteStore;
 import apidrive.piece.ByteStoreContract;
 import apidrive.testing.Ports;

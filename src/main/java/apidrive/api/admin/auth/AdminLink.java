@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Credential;
-import apidrive.directory.account.Credentials;
-import apidrive.directory.secret.TokenText;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.secret.TokenText;
+import apidrive.directory.people.credential.Credential;
+import apidrive.directory.people.credential.Credentials;
 
 /** Single-use links to the admin page. The token is in the URL fragment, so it stays out of requests and logs. */
 public final class AdminLink {

@@ -9,8 +9,8 @@ import java.util.Optional;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Sql;
-import apidrive.directory.account.Audit;
-import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.base.connection.DirectoryConnection;
+import apidrive.directory.base.identity.Audit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -7,11 +7,11 @@ import java.util.Optional;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Identity;
-import apidrive.directory.account.LoginThrottle;
-import apidrive.directory.account.Sessions;
-import apidrive.directory.connection.DirectoryConnection;
+import apidrive.directory.base.connection.DirectoryConnection;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.people.credential.Sessions;
+import apidrive.directory.people.signin.LoginThrottle;
 import apidrive.http.auth.AccessFilter;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;

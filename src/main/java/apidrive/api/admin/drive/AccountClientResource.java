@@ -4,7 +4,7 @@ import java.util.List;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Clients;
+import apidrive.directory.people.credential.Clients;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;

@@ -2,8 +2,8 @@ package apidrive.api.admin.drive;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
-import apidrive.directory.connection.GuardedClock;
+import apidrive.directory.base.connection.GuardedClock;
+import apidrive.directory.base.identity.Audit;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;

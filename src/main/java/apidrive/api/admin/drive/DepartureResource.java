@@ -4,8 +4,8 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
-import apidrive.directory.account.Departures;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.people.account.Departures;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;

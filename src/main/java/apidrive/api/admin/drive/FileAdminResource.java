@@ -4,6 +4,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import apidrive.api.admin.AuditedActions;
+import apidrive.api.admin.CachedQuery;
+import apidrive.api.admin.QueryParameters;
+import apidrive.api.files.FileDocuments;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.PageLimit;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.files.change.Directory;
+import apidrive.directory.files.listing.Entry;
+import apidrive.directory.files.listing.Listing;
+import apidrive.directory.files.version.Precondition;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
@@ -13,22 +28,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
-
-import apidrive.api.admin.AuditedActions;
-import apidrive.api.admin.CachedQuery;
-import apidrive.api.admin.QueryParameters;
-import apidrive.api.files.FileDocuments;
-import apidrive.common.sql.Database;
-import apidrive.common.sql.PageLimit;
-import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
-import apidrive.directory.Directory;
-import apidrive.directory.FilePath;
-import apidrive.directory.Precondition;
-import apidrive.directory.account.Audit;
-import apidrive.directory.listing.Entry;
-import apidrive.directory.listing.Listing;
-import apidrive.http.auth.AccessFilter;
 
 /** The spaces of the directory, with their files and folders. */
 @Path("/api/admin")

@@ -4,6 +4,13 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.people.ldap.LdapSetup;
+import apidrive.directory.people.provider.CheckStep;
+import apidrive.http.Fields;
+import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
@@ -12,14 +19,6 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
-
-import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
-import apidrive.directory.ldap.LdapSetup;
-import apidrive.directory.provider.CheckStep;
-import apidrive.http.Fields;
-import apidrive.http.auth.AccessFilter;
 
 /** The settings for LDAP and Active Directory. All but reading them needs a recent sign-in. */
 @Path("/api/admin/ldap")

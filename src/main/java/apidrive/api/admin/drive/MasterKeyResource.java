@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.key.SavedMasterKeys;
+import apidrive.directory.dumps.key.SavedMasterKeys;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;

@@ -2,8 +2,8 @@ package apidrive.api.admin.drive;
 
 import apidrive.api.admin.AuditedActions;
 import apidrive.common.owner.Strangers;
-import apidrive.directory.account.Accounts;
-import apidrive.directory.account.Audit;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.people.account.Accounts;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;

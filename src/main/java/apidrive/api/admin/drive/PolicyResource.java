@@ -2,8 +2,8 @@ package apidrive.api.admin.drive;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.policy.DirectoryPolicy;
-import apidrive.directory.policy.DrivePolicy;
+import apidrive.directory.features.policy.DirectoryPolicy;
+import apidrive.directory.features.policy.DrivePolicy;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;

@@ -2,7 +2,7 @@ package apidrive.api.admin.drive;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.search.index.TextIndex;
+import apidrive.directory.files.index.TextIndex;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;

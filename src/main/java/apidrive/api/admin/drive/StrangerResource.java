@@ -10,14 +10,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.ws.rs.DELETE;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.Context;
-
 import apidrive.api.admin.AuditedActions;
 import apidrive.chunk.postgres.LeaseOwnerTable;
 import apidrive.common.owner.Owner;
@@ -25,13 +17,20 @@ import apidrive.common.owner.Strangers;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
-import apidrive.directory.right.Caller;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.right.Caller;
 import apidrive.http.auth.AccessFilter;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.object.owner.OwnerLimits;
 import apidrive.object.owner.OwnerUsage;
 import apidrive.object.owner.StrangersShare;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 
 /** Shows what clients have stored without signing in, and what deleted accounts have left, and removes it. */
 @Path("/api/admin/strangers")

@@ -7,8 +7,8 @@ import apidrive.cluster.membership.member.MemberTable;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.common.health.Check;
 import apidrive.common.text.Phrases;
-import apidrive.directory.connection.DirectoryState;
-import apidrive.directory.dump.RevivedPins;
+import apidrive.directory.base.connection.DirectoryState;
+import apidrive.directory.dumps.RevivedPins;
 
 /** The checks of the servers and the directory that any full node can make for the whole drive. */
 public final class DriveChecks {

@@ -2,14 +2,14 @@ package apidrive.api.admin.health;
 
 import java.util.List;
 
-import apidrive.api.admin.FaultTolerance;
-import apidrive.api.admin.SafetyMonitor;
 import apidrive.common.health.Check;
 import apidrive.common.health.Finding;
 import apidrive.common.health.Health;
 import apidrive.common.health.Topic;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.postgres.admin.FaultTolerance;
+import apidrive.postgres.admin.SafetyMonitor;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.key.JoinTokens;
+import apidrive.directory.people.join.JoinTokens;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.POST;

@@ -30,7 +30,7 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.account.Audit;
+import apidrive.directory.base.identity.Audit;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;

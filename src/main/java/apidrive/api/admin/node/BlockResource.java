@@ -8,7 +8,7 @@ import apidrive.cluster.replication.ChunkBlocker;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Audit;
+import apidrive.directory.base.identity.Audit;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;

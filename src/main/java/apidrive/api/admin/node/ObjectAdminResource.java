@@ -20,7 +20,7 @@ import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.account.Audit;
+import apidrive.directory.base.identity.Audit;
 import apidrive.http.auth.AccessFilter;
 import apidrive.object.ObjectDocument;
 import apidrive.object.ObjectPeers;

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import apidrive.api.s3.format.ChecksumAlgorithm;
 import apidrive.api.s3.format.S3Error;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.s3.Multipart;
+import apidrive.directory.protocols.multipart.Multipart;
 
 /** A part as the client lists it to complete an upload, with its checksums by the names of their algorithms. */
 public record ListedPart(int number, String md5, Map<String, String> checksum) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.api.s3.request.S3Request;
-import apidrive.directory.ObjectLock;
+import apidrive.directory.files.version.ObjectLock;
 import apidrive.http.Answer;
 
 /** Converts between an {@link ObjectLock} and the headers and words of S3. An empty header counts as missing. */

@@ -11,7 +11,7 @@ import apidrive.api.s3.format.ChecksumAlgorithm;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.s3.Multipart;
+import apidrive.directory.protocols.multipart.Multipart;
 
 /** Computes the checksum of a multipart object from those of its parts, and compares it with the client's. */
 public final class MultipartChecksum {

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 
 import apidrive.api.s3.request.RequestHead;
 import apidrive.api.s3.request.S3Request;
-import apidrive.directory.FileVersion;
-import apidrive.directory.Precondition;
-import apidrive.directory.s3.KeyVersion;
+import apidrive.directory.files.version.FileVersion;
+import apidrive.directory.files.version.Precondition;
+import apidrive.directory.protocols.s3.KeyVersion;
 
 /** The conditions of a read or of a copy's source (RFC 9110 §13.2.2). */
 public record S3Conditions(Optional<String> ifMatch, Optional<String> ifNoneMatch, Optional<Instant> ifModifiedSince,

@@ -3,8 +3,8 @@ package apidrive.api.s3.request;
 import java.util.Optional;
 import java.util.function.Function;
 
-import apidrive.directory.account.AccessKeys;
-import apidrive.directory.account.Identity;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.people.credential.AccessKeys;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 

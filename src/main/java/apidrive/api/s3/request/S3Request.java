@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.common.text.LowerCase;
-import apidrive.directory.account.Identity;
+import apidrive.directory.base.identity.Identity;
 
 /**
  * An S3 request whose signature has been checked. A POST form becomes the PUT that has the same effect.

@@ -3,7 +3,7 @@ package apidrive.api.s3.request;
 import java.util.Map;
 
 import apidrive.api.s3.format.S3Error;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
 
 /** Compares signatures. */
 final class SignatureMismatch {

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.common.wire.HeaderText;
-import apidrive.directory.account.AccessKeys;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
+import apidrive.directory.people.credential.AccessKeys;
 import com.google.common.hash.Hashing;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;
 

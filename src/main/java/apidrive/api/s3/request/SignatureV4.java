@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import apidrive.common.wire.Digest;
-import apidrive.directory.account.AccessKeys;
-import apidrive.directory.account.Identity;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.people.credential.AccessKeys;
 import apidrive.http.form.Form;
 import com.google.common.hash.Hashing;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;

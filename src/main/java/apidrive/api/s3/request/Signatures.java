@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Failure;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.account.AccessKeys;
-import apidrive.directory.account.Identity;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.people.credential.AccessKeys;
 
 /** Authenticates S3 requests by their signature and its time, without reading a body. Thread-safe. */
 public final class Signatures {

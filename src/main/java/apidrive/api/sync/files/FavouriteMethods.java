@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 import apidrive.api.dav.Xml;
-import apidrive.directory.sync.Favourites;
-import apidrive.directory.sync.TreeEntry;
+import apidrive.directory.protocols.sync.Favourites;
+import apidrive.directory.protocols.sync.TreeEntry;
 import apidrive.http.Answer;
 import org.w3c.dom.Element;
 

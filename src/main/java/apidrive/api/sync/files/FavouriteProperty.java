@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-import apidrive.directory.sync.Favourites;
+import apidrive.directory.protocols.sync.Favourites;
 import com.google.common.base.Suppliers;
 
 /** The property {@code oc:favorite}, which is different for each person. */

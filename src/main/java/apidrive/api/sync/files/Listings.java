@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-import apidrive.directory.sync.PersonalTree;
-import apidrive.directory.sync.TreeEntry;
+import apidrive.directory.protocols.sync.PersonalTree;
+import apidrive.directory.protocols.sync.TreeEntry;
 import apidrive.http.Answer;
 
 /** Writes the entries of a tree with the properties of all sources. Thread-safe. */

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.sync.TreeEntry;
+import apidrive.directory.protocols.sync.TreeEntry;
 
 /** Computes some properties of files and folders. Thread-safe. */
 @FunctionalInterface

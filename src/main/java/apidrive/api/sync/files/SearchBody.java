@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 
 import apidrive.api.dav.Xml;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.right.Caller;
-import apidrive.directory.search.Condition;
-import apidrive.directory.search.Condition.Comparison;
-import apidrive.directory.search.Condition.Field;
-import apidrive.directory.search.TreeQuery;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.search.Condition;
+import apidrive.directory.features.search.Condition.Comparison;
+import apidrive.directory.features.search.Condition.Field;
+import apidrive.directory.features.search.TreeQuery;
 import apidrive.http.FileUrl;
 import jakarta.servlet.http.HttpServletRequest;
 import org.w3c.dom.Element;

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.gate.RequestClass;
-import apidrive.directory.search.Search;
-import apidrive.directory.search.TreeQuery;
-import apidrive.directory.sync.PersonalTree;
+import apidrive.directory.features.search.Search;
+import apidrive.directory.features.search.TreeQuery;
+import apidrive.directory.protocols.sync.PersonalTree;
 import apidrive.http.Answer;
 import apidrive.http.RequestScope;
 

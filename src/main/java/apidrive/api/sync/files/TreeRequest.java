@@ -7,7 +7,7 @@ import java.util.Set;
 import apidrive.api.dav.DavUrls;
 import apidrive.api.sync.SyncCall;
 import apidrive.common.sql.Database;
-import apidrive.directory.sync.PersonalTree;
+import apidrive.directory.protocols.sync.PersonalTree;
 import apidrive.http.RequestPath;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,5 +1,5 @@
 /**
- * The files of the sync apps: WebDAV on a {@link apidrive.directory.sync.PersonalTree}.
+ * The files of the sync apps: WebDAV on a {@link apidrive.directory.protocols.sync.PersonalTree}.
  *
  * <p>Changes go through the methods of {@link apidrive.api.dav}. Listings and downloads are written here, because the
  * apps do not parse XML and HTTP in general: they look for certain prefixes, and take the date of a download for that

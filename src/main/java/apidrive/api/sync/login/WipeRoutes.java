@@ -10,8 +10,8 @@ import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Clients;
-import apidrive.directory.secret.TokenText;
+import apidrive.directory.base.secret.TokenText;
+import apidrive.directory.people.credential.Clients;
 import apidrive.http.Answer;
 import apidrive.http.Bodies;
 

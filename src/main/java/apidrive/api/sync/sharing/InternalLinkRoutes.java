@@ -8,9 +8,9 @@ import java.util.Optional;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
 import apidrive.common.sql.Database;
-import apidrive.directory.FilePath;
-import apidrive.directory.sync.PersonalTree;
-import apidrive.directory.sync.TreeEntry;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.protocols.sync.PersonalTree;
+import apidrive.directory.protocols.sync.TreeEntry;
 import apidrive.http.Answer;
 import apidrive.http.FileUrl;
 

@@ -4,9 +4,9 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 
-import apidrive.directory.FilePath;
-import apidrive.directory.right.Right;
-import apidrive.directory.right.Rights;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.Right;
+import apidrive.directory.base.right.Rights;
 
 /** Converts between rights and the bits in which the apps send those of a share. */
 final class Permissions {

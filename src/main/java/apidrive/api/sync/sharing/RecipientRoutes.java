@@ -7,10 +7,10 @@ import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
 import apidrive.api.sync.ocs.Ocs;
 import apidrive.common.wire.Document;
-import apidrive.directory.right.Caller;
-import apidrive.directory.share.Recipients;
-import apidrive.directory.share.Recipients.Recipient;
-import apidrive.directory.sync.ShareType;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.share.Recipients;
+import apidrive.directory.features.share.Recipients.Recipient;
+import apidrive.directory.protocols.sync.ShareType;
 import apidrive.http.Answer;
 import apidrive.http.form.Form;
 

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.account.Account;
-import apidrive.directory.account.Accounts;
-import apidrive.directory.right.Subjects;
-import apidrive.directory.share.Share;
-import apidrive.directory.share.ShareAccess;
-import apidrive.directory.share.Shares;
-import apidrive.directory.sync.PersonalTree;
-import apidrive.directory.sync.ShareType;
+import apidrive.directory.base.identity.Account;
+import apidrive.directory.base.right.Subjects;
+import apidrive.directory.features.share.Share;
+import apidrive.directory.features.share.ShareAccess;
+import apidrive.directory.features.share.Shares;
+import apidrive.directory.people.account.Accounts;
+import apidrive.directory.protocols.sync.PersonalTree;
+import apidrive.directory.protocols.sync.ShareType;
 
 /** Describes shares to one person. For one request; not thread-safe. */
 final class ShareDescriptions {

@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.FilePath;
-import apidrive.directory.right.Rights;
-import apidrive.directory.share.Share;
-import apidrive.directory.share.ShareUpdates;
-import apidrive.directory.share.Shares;
-import apidrive.directory.sync.ShareType;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.Rights;
+import apidrive.directory.features.share.Share;
+import apidrive.directory.features.share.ShareUpdates;
+import apidrive.directory.features.share.Shares;
+import apidrive.directory.protocols.sync.ShareType;
 import apidrive.http.form.Form;
 import jakarta.servlet.http.HttpServletRequest;
 

@@ -9,10 +9,10 @@ import apidrive.api.sync.files.PropertySource;
 import apidrive.api.sync.files.TreeRequest;
 import apidrive.common.sql.Database;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.right.Caller;
-import apidrive.directory.right.Rights;
-import apidrive.directory.sync.ShareTypes;
-import apidrive.directory.sync.TreeEntry;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.base.right.Rights;
+import apidrive.directory.protocols.sync.ShareTypes;
+import apidrive.directory.protocols.sync.TreeEntry;
 
 /**
  * The properties from which an app draws its share icons and menus. Only a person who may share an entry learns of its

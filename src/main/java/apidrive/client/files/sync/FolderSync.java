@@ -11,8 +11,8 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Table;
-import apidrive.client.files.CopyTasks;
-import apidrive.client.files.LocalFile;
+import apidrive.client.files.copy.CopyTasks;
+import apidrive.client.files.copy.LocalFile;
 import apidrive.common.wire.Document;
 
 /**

@@ -10,7 +10,7 @@ import apidrive.client.files.FileMetadata;
 
 /**
  * The steps of a sync that depend on which side is the drive. Paths are relative, as in
- * {@link apidrive.client.files.LocalListing}. Listings leave out the excluded paths.
+ * {@link apidrive.client.files.copy.LocalListing}. Listings leave out the excluded paths.
  *
  * @param <S> a listed file or folder of the source
  * @param <T> a listed file or folder of the target

@@ -23,16 +23,16 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
-import apidrive.client.files.CopyFromDrive;
-import apidrive.client.files.Download;
 import apidrive.client.files.DriveFile;
 import apidrive.client.files.DriveFiles;
 import apidrive.client.files.DrivePath;
 import apidrive.client.files.FileChanged;
 import apidrive.client.files.FileMetadata;
-import apidrive.client.files.LocalFile;
-import apidrive.client.files.LocalListing;
-import apidrive.client.files.LocalMetadata;
+import apidrive.client.files.copy.CopyFromDrive;
+import apidrive.client.files.copy.Download;
+import apidrive.client.files.copy.LocalFile;
+import apidrive.client.files.copy.LocalListing;
+import apidrive.client.files.copy.LocalMetadata;
 
 /** Syncs a folder of the drive to this computer. Follows no symbolic link below the target. */
 final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {

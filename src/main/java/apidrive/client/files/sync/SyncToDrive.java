@@ -17,10 +17,10 @@ import apidrive.client.files.DriveFiles;
 import apidrive.client.files.DrivePath;
 import apidrive.client.files.FileChanged;
 import apidrive.client.files.FileMetadata;
-import apidrive.client.files.LocalFile;
-import apidrive.client.files.LocalListing;
-import apidrive.client.files.LocalMetadata;
-import apidrive.client.files.Upload;
+import apidrive.client.files.copy.LocalFile;
+import apidrive.client.files.copy.LocalListing;
+import apidrive.client.files.copy.LocalMetadata;
+import apidrive.client.files.copy.Upload;
 
 /** Syncs a local folder to the drive. Conditional requests protect files that changed since the listing. */
 record SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload upload, Report report)

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.mail.Mail;
-import apidrive.directory.account.Account;
-import apidrive.directory.mail.PasswordMail;
+import apidrive.directory.base.identity.Account;
+import apidrive.directory.people.mail.PasswordMail;
 
 /** Writes the e-mails that clients of Cloudstrype expect. Thread-safe. */
 public record AccountMail(PasswordMail mail) {

@@ -1,12 +1,12 @@
 package apidrive.legacy.cloudstrype.auth;
 
-import apidrive.directory.account.AccessTokens;
-import apidrive.directory.account.Accounts;
-import apidrive.directory.account.Credentials;
-import apidrive.directory.account.Members;
-import apidrive.directory.account.Passwords;
-import apidrive.directory.account.Sessions;
-import apidrive.directory.listing.Listing;
+import apidrive.directory.files.listing.Listing;
+import apidrive.directory.people.account.Accounts;
+import apidrive.directory.people.account.Members;
+import apidrive.directory.people.credential.AccessTokens;
+import apidrive.directory.people.credential.Credentials;
+import apidrive.directory.people.credential.Sessions;
+import apidrive.directory.people.signin.Passwords;
 import apidrive.http.auth.Authenticator;
 
 /** The parts of a node that the routes of this package use. */

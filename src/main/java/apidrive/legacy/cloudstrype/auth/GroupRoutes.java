@@ -6,16 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-import jakarta.servlet.http.HttpServletResponse;
-
 import apidrive.common.wire.Document;
-import apidrive.directory.account.Account;
-import apidrive.directory.account.Accounts;
-import apidrive.directory.account.Members;
+import apidrive.directory.base.identity.Account;
+import apidrive.directory.people.account.Accounts;
+import apidrive.directory.people.account.Members;
 import apidrive.http.Answer;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Input;
 import apidrive.legacy.cloudstrype.Route;
+import jakarta.servlet.http.HttpServletResponse;
 
 /** Administrators manage groups; other people see the groups that they belong to. */
 record GroupRoutes(Accounts accounts, Members members) {

@@ -9,11 +9,11 @@ import java.util.UUID;
 
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
-import apidrive.directory.account.Account;
-import apidrive.directory.account.AccountUpdate;
-import apidrive.directory.account.Accounts;
-import apidrive.directory.account.Identity;
-import apidrive.directory.account.Sessions;
+import apidrive.directory.base.identity.Account;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.people.account.AccountUpdate;
+import apidrive.directory.people.account.Accounts;
+import apidrive.directory.people.credential.Sessions;
 import apidrive.http.Answer;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Input;

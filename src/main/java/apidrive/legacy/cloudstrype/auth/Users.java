@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.account.Account;
-import apidrive.directory.account.Accounts;
+import apidrive.directory.base.identity.Account;
+import apidrive.directory.people.account.Accounts;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Input;
 

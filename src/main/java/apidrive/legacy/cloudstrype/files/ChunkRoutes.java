@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.UUID;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.FilePath;
-import apidrive.directory.Precondition;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.files.version.Precondition;
 import apidrive.http.Answer;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Route;

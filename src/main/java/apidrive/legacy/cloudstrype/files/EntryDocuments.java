@@ -6,9 +6,9 @@ import java.util.TreeMap;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
-import apidrive.directory.FilePath;
-import apidrive.directory.FileVersion;
-import apidrive.directory.legacy.EntryDetails;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.files.version.FileVersion;
+import apidrive.directory.protocols.legacy.EntryDetails;
 
 /** Writes Cloudstrype's objects for directories, files and versions. */
 final class EntryDocuments {

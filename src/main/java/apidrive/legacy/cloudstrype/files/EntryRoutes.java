@@ -9,10 +9,10 @@ import java.util.Optional;
 
 import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Document;
-import apidrive.directory.FilePath;
-import apidrive.directory.FileVersion;
-import apidrive.directory.Precondition;
-import apidrive.directory.legacy.EntryDetails;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.files.version.FileVersion;
+import apidrive.directory.files.version.Precondition;
+import apidrive.directory.protocols.legacy.EntryDetails;
 import apidrive.http.Answer;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Input;

@@ -2,11 +2,11 @@ package apidrive.legacy.cloudstrype.files;
 
 import java.util.function.Supplier;
 
-import apidrive.directory.Spaces;
-import apidrive.directory.account.Accounts;
-import apidrive.directory.legacy.Annotations;
-import apidrive.directory.legacy.Catalog;
-import apidrive.directory.share.Shares;
+import apidrive.directory.features.share.Shares;
+import apidrive.directory.files.space.Spaces;
+import apidrive.directory.people.account.Accounts;
+import apidrive.directory.protocols.legacy.Annotations;
+import apidrive.directory.protocols.legacy.Catalog;
 import apidrive.drive.Drive;
 import apidrive.http.Drives;
 import apidrive.http.auth.Authenticator;

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import apidrive.common.config.ProtocolName;
-import apidrive.directory.store.Location;
+import apidrive.directory.features.store.Location;
 import apidrive.http.Answer;
 import apidrive.http.route.Protocol;
 import apidrive.legacy.cloudstrype.CloudstrypeProtocol;

@@ -6,9 +6,9 @@ import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.PageLimit;
-import apidrive.directory.FilePath;
-import apidrive.directory.legacy.Catalog;
-import apidrive.directory.legacy.EntryDetails;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.protocols.legacy.Catalog;
+import apidrive.directory.protocols.legacy.EntryDetails;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.InvalidField;
 

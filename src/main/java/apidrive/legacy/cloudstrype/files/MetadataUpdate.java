@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.legacy.Annotations;
+import apidrive.directory.protocols.legacy.Annotations;
 import apidrive.legacy.cloudstrype.Input;
 import apidrive.legacy.cloudstrype.InvalidField;
 

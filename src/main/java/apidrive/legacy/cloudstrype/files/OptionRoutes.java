@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.FilePath;
-import apidrive.directory.store.Layout;
-import apidrive.directory.store.StoragePolicy;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.features.store.Layout;
+import apidrive.directory.features.store.StoragePolicy;
 import apidrive.http.Answer;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Input;

@@ -8,11 +8,11 @@ import java.util.UUID;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
-import apidrive.directory.FilePath;
-import apidrive.directory.FileVersion;
-import apidrive.directory.Precondition;
-import apidrive.directory.store.Layout;
-import apidrive.directory.store.Location;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.features.store.Layout;
+import apidrive.directory.features.store.Location;
+import apidrive.directory.files.version.FileVersion;
+import apidrive.directory.files.version.Precondition;
 import apidrive.http.Answer;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Route;

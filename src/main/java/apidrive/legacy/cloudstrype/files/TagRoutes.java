@@ -5,9 +5,9 @@ import static apidrive.common.problem.Problem.NOT_FOUND;
 import java.util.List;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.FilePath;
-import apidrive.directory.legacy.Annotations;
-import apidrive.directory.legacy.Catalog;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.protocols.legacy.Annotations;
+import apidrive.directory.protocols.legacy.Catalog;
 import apidrive.http.Answer;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Input;

@@ -6,8 +6,8 @@ import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.directory.EntryId;
-import apidrive.directory.FileVersion;
+import apidrive.directory.base.path.EntryId;
+import apidrive.directory.files.version.FileVersion;
 
 /** Formats and parses uids: 8 hexadecimal digits for the space, 16 for the entry, and optionally 8 for a version. */
 final class Uids {

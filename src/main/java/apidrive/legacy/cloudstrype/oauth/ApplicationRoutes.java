@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.account.Application;
-import apidrive.directory.account.Applications;
-import apidrive.directory.account.Credential;
-import apidrive.directory.account.Credentials;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.Secret;
+import apidrive.directory.people.credential.Application;
+import apidrive.directory.people.credential.Applications;
+import apidrive.directory.people.credential.Credential;
+import apidrive.directory.people.credential.Credentials;
 import apidrive.http.Answer;
 import apidrive.http.Fields;
 import apidrive.legacy.cloudstrype.Call;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-import apidrive.directory.account.Grants;
-import apidrive.directory.account.Identity;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.people.credential.Grants;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.IdentitySource;
 import apidrive.legacy.cloudstrype.CloudstrypeProtocol;

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.directory.account.Application;
-import apidrive.directory.account.Applications;
-import apidrive.directory.account.Grants;
+import apidrive.directory.people.credential.Application;
+import apidrive.directory.people.credential.Applications;
+import apidrive.directory.people.credential.Grants;
 import apidrive.legacy.cloudstrype.Input;
 
 /** The request of an application for access (RFC 6749 §4.1.1). Its redirect URI is a registered one. */

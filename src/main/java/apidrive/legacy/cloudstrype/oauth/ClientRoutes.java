@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 import apidrive.common.wire.Document;
-import apidrive.directory.account.Application;
-import apidrive.directory.account.Applications;
-import apidrive.directory.account.Credentials;
-import apidrive.directory.account.Grants;
-import apidrive.directory.secret.JwtSigner;
-import apidrive.directory.secret.Secret;
+import apidrive.directory.base.secret.JwtSigner;
+import apidrive.directory.base.secret.Secret;
+import apidrive.directory.people.credential.Application;
+import apidrive.directory.people.credential.Applications;
+import apidrive.directory.people.credential.Credentials;
+import apidrive.directory.people.credential.Grants;
 import apidrive.http.Answer;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;

@@ -5,8 +5,8 @@ import java.util.Optional;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.account.Applications;
-import apidrive.directory.account.Grants;
+import apidrive.directory.people.credential.Applications;
+import apidrive.directory.people.credential.Grants;
 import apidrive.http.Answer;
 import apidrive.http.form.Form;
 import apidrive.legacy.cloudstrype.Call;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
-import apidrive.directory.sync.Favourites;
+import apidrive.directory.protocols.sync.Favourites;
 import apidrive.testing.Reply;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
-import apidrive.directory.search.TreeQuery;
+import apidrive.directory.features.search.TreeQuery;
 import apidrive.testing.Reply;
 import org.junit.jupiter.api.Test;
 

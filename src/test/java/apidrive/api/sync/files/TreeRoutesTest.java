@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
 import apidrive.common.sql.Database;
-import apidrive.directory.account.Accounts;
-import apidrive.directory.right.Caller;
-import apidrive.directory.sync.PersonalTree;
-import apidrive.directory.sync.TreeEntry;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.people.account.Accounts;
+import apidrive.directory.protocols.sync.PersonalTree;
+import apidrive.directory.protocols.sync.TreeEntry;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;

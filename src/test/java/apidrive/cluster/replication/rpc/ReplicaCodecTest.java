@@ -37,7 +37,7 @@ import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.connection.DirectoryIdentity;
+import apidrive.directory.base.connection.DirectoryIdentity;
 import org.junit.jupiter.api.Test;
 
 class ReplicaCodecTest {

@@ -1,2 +1,0 @@
-/** The commands of {@code apidrive directory}, which bring the directory back after a loss, or secure it. */
-package apidrive.app.recovery;

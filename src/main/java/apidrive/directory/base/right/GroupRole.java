@@ -1,0 +1,32 @@
+package apidrive.directory.base.right;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.util.Arrays;
+
+import apidrive.common.text.LowerCase;
+
+/** What a member may do in the space of a group. Each role includes those before it. */
+public enum GroupRole {
+    /** Sees and reads the files and their versions. */
+    VIEWER,
+    /** Also adds, changes, deletes, restores and shares. A manager can undo all of that. */
+    EDITOR,
+    /** Also decides about members, settings, storage and encryption, rewinds, and removes history. */
+    MANAGER;
+
+    /** The name in the API and the database. */
+    public String text() {
+        return LowerCase.of(name());
+    }
+
+    public boolean includes(GroupRole other) {
+        return compareTo(other) >= 0;
+    }
+
+    /** Reads {@link #text()}. Throws MALFORMED. */
+    public static GroupRole parse(String text) {
+        return Arrays.stream(values()).filter(role -> role.text().equals(text)).findFirst()
+                .orElseThrow(() -> MALFORMED.because("the roles are viewer, editor and manager"));
+    }
+}

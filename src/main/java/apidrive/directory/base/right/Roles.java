@@ -1,0 +1,46 @@
+package apidrive.directory.base.right;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Sql;
+
+/**
+ * Checks the role of a caller in a private space. A person is the manager of their own space. A limited credential has
+ * no role. The calling method owns the transaction.
+ */
+public final class Roles {
+    private static final String HAS = "SELECT FROM directory.space WHERE name = ? AND ? || account = ANY (?)";
+
+    private Roles() {
+    }
+
+    /** Whether the caller's account has this role or a higher one. Being an administrator does not count. */
+    public static boolean has(Connection connection, String space, Caller caller, GroupRole role) throws SQLException {
+        return Sql.exists(connection, HAS, space, Subjects.prefix(role), caller.subjects(connection));
+    }
+
+    /**
+     * Throws FORBIDDEN unless the caller {@link #has} the role, or is an administrator.
+     *
+     * @param action ends the sentence of the error, such as {@code change its settings}
+     */
+    public static void require(Connection connection, String space, Caller caller, GroupRole role, String action)
+            throws SQLException {
+        if (!caller.isAdministrator() && !has(connection, space, caller, role)) {
+            throw refusal(role, action);
+        }
+    }
+
+    /** The error of {@link #require}. */
+    public static ProblemException refusal(GroupRole role, String action) {
+        return FORBIDDEN.because("only the owner of a space, or " + switch (role) {
+            case VIEWER -> "a member";
+            case EDITOR -> "an editor";
+            case MANAGER -> "a manager";
+        } + " of its group, can " + action);
+    }
+}

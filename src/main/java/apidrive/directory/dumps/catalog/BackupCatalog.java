@@ -1,0 +1,88 @@
+package apidrive.directory.dumps.catalog;
+
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import apidrive.common.sql.TimeLimit;
+import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Digest;
+
+/**
+ * Lists all stored bytes that the directory needs, wherever they are: those of all versions, the trash, parts, objects
+ * and unfinished uploads. The list is a file, because it can be larger than the memory.
+ */
+public final class BackupCatalog {
+    static final Duration MAX_SORT = Duration.ofHours(1);  // no row arrives meanwhile
+    private static final int FETCH_ROWS = 1_000;
+    /** The content of a multipart upload stores only the list of its parts. Inline contents are in the dump. */
+    private static final String ITEMS = """
+            SELECT DISTINCT ON (key) key, pin, content, digest, root, tree, size, copies, is_public
+              FROM (SELECT content AS key, content AS pin, content, root AS digest, NULL::uuid AS root,
+                           ''::bytea AS tree, CASE WHEN multipart_tag IS NULL THEN size END AS size, copies,
+                           aes_key IS NULL AS is_public
+                      FROM directory.content JOIN directory.space USING (space) WHERE inline IS NULL
+                     UNION ALL
+                    SELECT pin, pin, COALESCE(content, pin), root, NULL, '', size, copies, false
+                      FROM directory.part JOIN directory.space USING (space)
+                     UNION ALL
+                    SELECT pin, pin, pin, NULL, root, '', NULL, NULL, NOT encrypted FROM directory.object_pin
+                     UNION ALL
+                    SELECT encode(substr(sha256(uuid_send(pin) || tree), 1, 16), 'hex')::uuid, pin, pin, NULL, NULL,
+                           tree, received, copies, false
+                      FROM directory.upload WHERE pin IS NOT NULL AND received > octet_length(tail)) AS item
+             ORDER BY key""";
+
+    private BackupCatalog() {
+    }
+
+    /**
+     * Writes a line for each item, in the order of the keys' bytes; returns the sum of their
+     * {@link CatalogItem#bytes}. The connection must be in a transaction.
+     */
+    public static long write(Connection connection, Path file) throws SQLException {
+        return TimeLimit.extend(connection, MAX_SORT, same -> writeItems(same, file));
+    }
+
+    private static long writeItems(Connection connection, Path file) throws SQLException {
+        long bytes = 0;
+        try (BufferedWriter out = Files.newBufferedWriter(file);
+             PreparedStatement query = connection.prepareStatement(ITEMS)) {
+            query.setFetchSize(FETCH_ROWS);
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    CatalogItem item = item(rows);
+                    out.append(item.line()).append('\n');
+                    bytes += item.bytes();
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes;
+    }
+
+    /** Reads a file that {@link #write} wrote. The caller must close the stream. */
+    public static Stream<CatalogItem> read(Path file) throws IOException {
+        return Files.lines(file).map(CatalogItem::parse);
+    }
+
+    private static CatalogItem item(ResultSet row) throws SQLException {
+        byte[] digest = row.getBytes("digest");
+        Optional<ChunkId> root = digest != null ? Optional.of(ChunkId.of(Digest.ofBytes(digest)))
+                : Optional.ofNullable(row.getObject("root", UUID.class)).map(ChunkId::new);
+        return new CatalogItem(row.getObject("key", UUID.class), row.getObject("pin", UUID.class),
+                row.getObject("content", UUID.class), root, row.getBytes("tree"), row.getLong("size"),
+                row.getInt("copies"), row.getBoolean("is_public"));
+    }
+}

@@ -1,0 +1,98 @@
+package apidrive.directory.dumps.catalog;
+
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
+import apidrive.common.wire.Digest;
+
+/** The state of a restore from a backup. While it has a row, no node uses the directory. */
+public final class RestoreRows {
+    private static final String BEGIN = "INSERT INTO directory.backup_restore (dump) VALUES (?)";
+    private static final String READ = "SELECT dump, items FROM directory.backup_restore";
+    private static final String ADVANCE = "UPDATE directory.backup_restore SET items = ?";
+    private static final String END = "DELETE FROM directory.backup_restore";
+    private static final String DELETE_PIECES = """
+            DELETE FROM directory.piece USING directory.piece_set
+             WHERE (piece.space, piece.piece_set) = (piece_set.space, piece_set.piece_set) AND pin <> ALL (?)""";
+    private static final String DELETE_SETS = "DELETE FROM directory.piece_set WHERE pin <> ALL (?)";
+    private static final String DELETE_DELETIONS = "DELETE FROM directory.piece_deletion";
+    private static final String LOSE_PIECES = """
+            UPDATE directory.piece SET store = NULL, key = NULL, is_damaged = true
+             WHERE store IN (SELECT store FROM directory.store WHERE kind = 'server' OR ?)""";
+    private static final String DELETE_STORES = "DELETE FROM directory.store WHERE kind = 'server' OR ?";
+    private static final String DELETE_POLICIES = "DELETE FROM directory.storage_policy WHERE location <> 'servers'";
+    private static final String DELETE_WEBHOOKS = "DELETE FROM directory.webhook";
+    /** The drive of the backup may still run, and the points of its copy would displace its own. */
+    private static final String END_SCHEDULE =
+            "UPDATE directory.backup_plan SET maker = 'command' WHERE maker = 'schedule'";
+    private static final String SKIP_CHECKS = "DELETE FROM directory.revived_pin WHERE pin <> ALL (?)";
+    /** The chunks of a content that had moved to pieces come back, under the pin that was released for them. */
+    private static final String CANCEL_RELEASES = """
+            DELETE FROM directory.%s
+             WHERE pin IN (SELECT content FROM directory.content UNION ALL SELECT pin FROM directory.part)""";
+
+    /**
+     * A restore that has begun.
+     *
+     * @param dump  the SHA-256 of the dump that was loaded
+     * @param items how many items at the start of the {@link BackupCatalog} are stored again
+     */
+    public record Unfinished(Digest dump, long items) {
+    }
+
+    private final Database database;
+
+    public RestoreRows(Database database) {
+        this.database = database;
+    }
+
+    /** Closes the drive. Call it as the owner, in the transaction that loads the dump. */
+    public static void begin(Connection connection, Digest dump) throws SQLException {
+        Sql.run(connection, BEGIN, dump.bytes());
+        Sql.run(connection, CANCEL_RELEASES.formatted("pending_release"));
+        Sql.run(connection, CANCEL_RELEASES.formatted("released_pin"));
+    }
+
+    public Optional<Unfinished> unfinished() {
+        return database.first(READ, row -> new Unfinished(Digest.ofBytes(row.getBytes(1)), row.getLong(2)));
+    }
+
+    /** Records that the chunks of the first {@code items} items are durable. */
+    public void advance(long items) {
+        database.update(ADVANCE, items);
+    }
+
+    /**
+     * Opens the drive. All contents are chunks now, so this forgets their pieces and the lost servers. Contents with a
+     * {@code missing} pin keep their pieces in clouds and on desktop members, which may be their last copy. A
+     * rehearsal forgets those stores too: it would delete the pieces that the real drive has there. It also
+     * forgets the webhooks, whose receivers would take its events for those of the real drive.
+     */
+    public void finish(Collection<UUID> missing, boolean isRehearsal) {
+        database.run(connection -> {
+            TimeLimit.removeStatementTimeout(connection);
+            if (Sql.run(connection, END) == 0) {
+                return;  // another command has opened the drive, which may have new pieces by now
+            }
+            Array kept = connection.createArrayOf("uuid", missing.toArray());
+            Sql.run(connection, DELETE_PIECES, kept);
+            Sql.run(connection, DELETE_SETS, kept);
+            Sql.run(connection, DELETE_DELETIONS);
+            Sql.run(connection, LOSE_PIECES, isRehearsal);
+            Sql.run(connection, DELETE_STORES, isRehearsal);
+            if (isRehearsal) {
+                Sql.run(connection, DELETE_POLICIES);
+                Sql.run(connection, DELETE_WEBHOOKS);
+            }
+            Sql.run(connection, END_SCHEDULE);
+            Sql.run(connection, SKIP_CHECKS, kept);
+        });
+    }
+}

@@ -1,0 +1,72 @@
+package apidrive.directory.features.policy;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+import apidrive.common.sql.Sql;
+import apidrive.common.wire.Document;
+
+/**
+ * What administrators demand of links. The methods throw FORBIDDEN for a link that does not meet it.
+ *
+ * @param maxDays how far in the future the end of a link can lie, 1 to 100,000 days; empty if a link needs no end
+ */
+public record LinkRules(boolean needsPassword, Optional<Integer> maxDays) {
+    public static final LinkRules NONE = new LinkRules(false, Optional.empty());
+
+    /** Apps and pages send the end of a day in some time zone, which can be this much later than they mean. */
+    private static final Duration ROUNDING = Duration.ofHours(38);
+    private static final String READ = "SELECT links_need_password, max_link_days FROM directory.policy";
+
+    /** Reads the rules from the directory, because the copy on a node can be a second old. */
+    public static LinkRules read(Connection connection) throws SQLException {
+        return Sql.first(connection, READ, LinkRules::of).orElseThrow();
+    }
+
+    static LinkRules of(ResultSet row) throws SQLException {
+        return new LinkRules(row.getBoolean("links_need_password"),
+                Optional.ofNullable(row.getObject("max_link_days", Integer.class)));
+    }
+
+    /** Checks a new link, and returns its end. One without an end gets the latest that is allowed. */
+    public Optional<Instant> admit(boolean hasPassword, Optional<Instant> end, Instant now) {
+        checkPassword(hasPassword);
+        return checkEnd(end.or(() -> latest(now)), now);
+    }
+
+    public void checkPassword(boolean hasPassword) {
+        if (needsPassword && !hasPassword) {
+            throw FORBIDDEN.because("the administrator demands a password for each link");
+        }
+    }
+
+    /** Returns the end, moved back to the latest that is allowed if it is only rounded up to the end of a day. */
+    public Optional<Instant> checkEnd(Optional<Instant> end, Instant now) {
+        if (maxDays.isEmpty()) {
+            return end;
+        }
+        Instant latest = latest(now).orElseThrow();
+        if (end.isEmpty() || end.get().isAfter(latest.plus(ROUNDING))) {
+            throw FORBIDDEN.because("the administrator demands that each link ends within " + maxDays.get()
+                    + (maxDays.get() == 1 ? " day" : " days"));
+        }
+        return end.get().isAfter(latest) ? Optional.of(latest) : end;
+    }
+
+    /** Adds the members of the API to a document, and returns it. */
+    public Document addTo(Document document) {
+        return document.with(DrivePolicy.LINKS_NEED_PASSWORD, needsPassword)
+                .with(DrivePolicy.MAX_LINK_DAYS, maxDays.orElse(null));
+    }
+
+    private Optional<Instant> latest(Instant now) {
+        return maxDays.map(days -> now.plus(Duration.ofDays(days)).truncatedTo(ChronoUnit.SECONDS));
+    }
+}

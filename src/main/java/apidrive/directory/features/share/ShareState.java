@@ -1,0 +1,28 @@
+package apidrive.directory.features.share;
+
+import apidrive.common.text.LowerCase;
+import apidrive.common.text.UpperCase;
+
+/** Whether a share works, or else why not. If several reasons hold, the first of them counts. */
+public enum ShareState {
+    /** Its end has passed. */
+    ENDED,
+    /** The link has reached its download limit. */
+    USED_UP,
+    /** Its file or folder is in the trash. */
+    IN_TRASH,
+    /** The owner of the link may not share in its space now; see {@link LinkOwners}. */
+    STOPPED,
+    /** The recipient's account is disabled. */
+    DISABLED,
+    ACTIVE;
+
+    /** The name in the API and in {@link Share#SELECT}, such as {@code used-up}. */
+    public String text() {
+        return LowerCase.of(name()).replace('_', '-');
+    }
+
+    static ShareState parse(String text) {
+        return valueOf(UpperCase.of(text).replace('-', '_'));
+    }
+}

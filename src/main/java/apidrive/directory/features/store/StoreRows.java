@@ -1,0 +1,102 @@
+package apidrive.directory.features.store;
+
+import static apidrive.common.problem.Problem.NOT_FOUND;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.text.UpperCase;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.base.right.GroupRole;
+import apidrive.directory.base.right.Roles;
+
+/** Reads rows of {@code store}. The calling method owns the transaction. */
+public final class StoreRows {
+    /** The columns that {@link #store} reads. */
+    static final String COLUMNS = """
+            store, kind, settings::text, store.space, name, zone, is_draining, capacity, used, failing_since, error,
+            recheck""";
+    private static final String SELECT = "SELECT " + COLUMNS + " FROM directory.store";
+    private static final String OWN_SPACE = """
+            SELECT space, is_administrator OR 'manager ' || account = ANY (subjects)
+              FROM (SELECT ?::boolean, ?::text[]) AS caller (is_administrator, subjects), directory.space
+             WHERE name = ? AND account IS NOT NULL
+               AND (is_administrator OR 'account ' || account = ANY (subjects))""";
+
+    private StoreRows() {
+    }
+
+    static Optional<Store> find(Connection connection, UUID id) throws SQLException {
+        return Sql.first(connection, SELECT + " WHERE store = ?", StoreRows::store, id);
+    }
+
+    /** Returns the stores of a space, or the shared ones; never servers. */
+    public static List<Store> ownedBy(Connection connection, Optional<Integer> space) throws SQLException {
+        return Sql.rows(connection, SELECT + " WHERE COALESCE(space, 0) = ? AND kind <> 'server' ORDER BY name",
+                StoreRows::store, space.orElse(0));
+    }
+
+    /** Returns the stores of a space, the shared ones and the servers. */
+    static List<Store> visibleTo(Connection connection, int space) throws SQLException {
+        return Sql.rows(connection, SELECT + " WHERE space = ? OR space IS NULL ORDER BY name, store",
+                StoreRows::store, space);
+    }
+
+    static List<Store> usableBy(Connection connection, int space, Location location) throws SQLException {
+        return visibleTo(connection, space).stream()
+                .filter(store -> store.isUsable() && location.includes(store.address().kind())).toList();
+    }
+
+    static List<Store> all(Connection connection) throws SQLException {
+        return Sql.rows(connection, SELECT, StoreRows::store);
+    }
+
+    static String json(Map<String, String> values) {
+        Document document = new Document();
+        values.forEach(document::with);
+        return new String(Format.JSON.write(document), UTF_8);
+    }
+
+    static Map<String, String> map(String json) {
+        Map<String, String> values = new HashMap<>();
+        Format.JSON.readDocument(json.getBytes(UTF_8)).members()
+                .forEach((name, value) -> values.put(name, value.toString()));
+        return Map.copyOf(values);
+    }
+
+    /** Returns the number of a private space that the caller manages. Throws NOT_FOUND and FORBIDDEN. */
+    public static int ownSpace(Connection connection, String name, Caller caller) throws SQLException {
+        String text = name.contains("\0") ? "" : name;  // PostgreSQL refuses text with NUL
+        return Sql.first(connection, OWN_SPACE, row -> {
+            if (!row.getBoolean(2)) {
+                throw Roles.refusal(GroupRole.MANAGER, "see or change its storage, settings and webhooks");
+            }
+            return row.getInt(1);
+        }, caller.isAdministrator(), caller.subjects(connection), text)
+                .orElseThrow(() -> NOT_FOUND.because("you have no private space '" + name + "'"));
+    }
+
+    /** Reads {@link #COLUMNS} from the first columns. */
+    static Store store(ResultSet row) throws SQLException {
+        StoreAddress address = new StoreAddress(row.getObject("store", UUID.class),
+                StoreKind.parse(row.getString("kind")).orElseThrow(), map(row.getString("settings")));
+        StoreUsage usage =
+                new StoreUsage(Optional.ofNullable(row.getObject("capacity", Long.class)), row.getLong("used"));
+        Optional<Store.Failure> failure = row.getString("error") == null ? Optional.empty()
+                : Optional.of(new Store.Failure(Instants.instant(row, "failing_since"), row.getString("error")));
+        return new Store(address, Optional.ofNullable(row.getObject("space", Integer.class)), row.getString("name"),
+                row.getString("zone"), row.getBoolean("is_draining"), usage, failure,
+                Store.Recheck.valueOf(UpperCase.of(row.getString("recheck"))));
+    }
+}

@@ -1,0 +1,102 @@
+package apidrive.directory.features.thumbnail;
+
+import java.time.InstantSource;
+import java.util.Optional;
+
+import apidrive.common.sql.Database;
+import apidrive.directory.files.version.FileVersion;
+import apidrive.object.ContentKey;
+import apidrive.parser.UnreadableFile;
+import apidrive.parser.text.TextFormat;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The stored thumbnails, and the reasons why contents have none, or no text. It checks no rights. Thread-safe. */
+public final class ThumbnailStore {
+    private static final Logger LOG = LoggerFactory.getLogger(ThumbnailStore.class);
+    private static final String ANY_PICTURE = "any picture";
+    /** A content that was moved is in two spaces, and has the same key in both. */
+    private static final String FIND = """
+            SELECT picture, failure FROM directory.thumbnail
+             WHERE content = ? AND kind IN (?, ?) ORDER BY failure NULLS FIRST LIMIT 1""";
+    private static final String FIND_FAILURE =
+            "SELECT failure FROM directory.thumbnail WHERE content = ? AND kind = ?";
+    /** Skips a content that is being deleted. */
+    private static final String INSERT = """
+            INSERT INTO directory.thumbnail (space, content, kind, stored_at, picture, failure)
+            SELECT space, content, ?, ?, ?, ? FROM directory.content WHERE content = ?
+             LIMIT 1 FOR KEY SHARE SKIP LOCKED
+                ON CONFLICT DO NOTHING""";
+
+    /** Exactly one of the two is null. */
+    private record Row(byte[] picture, String failure) {
+    }
+
+    private final Database directory;
+    private final ThumbnailCleanupJob room;
+    private final InstantSource clock;
+
+    public ThumbnailStore(Database directory, ThumbnailCleanupJob room, InstantSource clock) {
+        this.directory = directory;
+        this.room = room;
+        this.clock = clock;
+    }
+
+    /** Returns the picture with this maximum side in pixels. If there is none, throws the stored failure, if any. */
+    public Optional<byte[]> find(FileVersion file, int side) throws UnreadableFile {
+        Optional<Row> found = directory.first(FIND, row -> new Row(row.getBytes(1), row.getString(2)), file.content(),
+                pictureKind(side), ANY_PICTURE);
+        if (found.map(Row::failure).isPresent()) {
+            throw new UnreadableFile(found.get().failure());
+        }
+        return found.map(Row::picture).map(stored -> key(file).map(key -> key.decryptSalted(stored)).orElse(stored));
+    }
+
+    /** Stores a picture, encrypted if the file is private. Does nothing if there is no room or the database fails. */
+    public void put(FileVersion file, int side, byte[] picture) {
+        byte[] stored = key(file).map(key -> key.encryptSalted(picture)).orElse(picture);
+        if (room.tryAdd(stored.length)) {
+            insert(file, pictureKind(side), new Row(stored, null));
+        }
+    }
+
+    /** Stores why a file has no thumbnail. Does nothing if there is no room or the database fails. */
+    public void putFailure(FileVersion file, UnreadableFile failure) {
+        if (room.tryAdd(0)) {
+            insert(file, ANY_PICTURE, new Row(null, failure.getMessage()));
+        }
+    }
+
+    /** Returns the stored reason why a file has no text in this format. */
+    public Optional<String> findTextFailure(FileVersion file, TextFormat format) {
+        return directory.first(FIND_FAILURE, row -> row.getString(1), file.content(), textKind(format));
+    }
+
+    /** Stores why a file has no text in this format. Does nothing if there is no room or the database fails. */
+    public void putTextFailure(FileVersion file, TextFormat format, UnreadableFile failure) {
+        if (room.tryAdd(0)) {
+            insert(file, textKind(format), new Row(null, failure.getMessage()));
+        }
+    }
+
+    /** Each format has a row of its own, because a new name can make a file readable. */
+    private static String textKind(TextFormat format) {
+        return "text " + format;
+    }
+
+    private static String pictureKind(int side) {
+        return "picture " + side;
+    }
+
+    private void insert(FileVersion file, String kind, Row row) {
+        try {
+            directory.update(INSERT, kind, clock.instant(), row.picture(), row.failure(), file.content());
+        } catch (RuntimeException e) {
+            LOG.info("thumbnail not stored content={} reason={}", file.content(), e.toString());
+        }
+    }
+
+    private static Optional<ContentKey> key(FileVersion file) {
+        return file.encrypted().map(content -> content.encoding().key());
+    }
+}

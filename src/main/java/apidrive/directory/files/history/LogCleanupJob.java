@@ -1,0 +1,44 @@
+package apidrive.directory.files.history;
+
+import java.time.Duration;
+import java.time.Instant;
+
+import apidrive.common.job.Job;
+import apidrive.common.sql.Database;
+import apidrive.directory.base.connection.GuardedClock;
+import apidrive.directory.files.log.ChangeTable;
+
+/**
+ * Deletes expired rows of the log of changes, and expired {@link Places}. One step deletes one batch of each, because
+ * a statement for a whole backlog could exceed its time limit at every attempt.
+ */
+public final class LogCleanupJob implements Job {
+    static final int BATCH = 1_000;  // rows in a transaction
+    static final Duration INTERVAL = Duration.ofHours(1);
+
+    private static final Duration PAUSE = Duration.ofMillis(5);  // between batches, so that clients do not wait
+
+    private final Database database;
+
+    public LogCleanupJob(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public String name() {
+        return "log-cleanup";
+    }
+
+    @Override
+    public String description() {
+        return "Deletes the log of changes after a year, and the earlier names of files when their history ends";
+    }
+
+    @Override
+    public Duration step(Instant now) {
+        Instant guarded = database.autocommit(connection -> GuardedClock.read(connection, now));
+        int changes = database.inTransactionByIndex(connection -> ChangeTable.deleteOld(connection, guarded, BATCH));
+        int places = database.inTransactionByIndex(connection -> Places.deleteExpired(connection, guarded, BATCH));
+        return Math.max(changes, places) == BATCH ? PAUSE : INTERVAL;
+    }
+}

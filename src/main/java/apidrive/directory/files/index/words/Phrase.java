@@ -1,0 +1,43 @@
+package apidrive.directory.files.index.words;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+import apidrive.directory.files.index.words.Tokenizer.Token;
+
+/**
+ * One or more tokens that a document must have in a row.
+ *
+ * @param isPrefix whether the last word may go on, so that {@code invoice} finds {@code invoices}
+ */
+record Phrase(List<Token> tokens, boolean isPrefix) {
+    private static final int MIN_PREFIX = 3;  // characters; fewer would match a large part of the index
+
+    /** Returns the phrase of one term of a query; empty if the term has no letter or digit. */
+    static Optional<Phrase> of(String term, boolean isQuoted) {
+        List<Token> tokens = Tokenizer.tokens(term);
+        return tokens.isEmpty() ? Optional.empty() : Optional.of(
+                new Phrase(tokens, !isQuoted && tokens.get(tokens.size() - 1).text().length() >= MIN_PREFIX));
+    }
+
+    List<String> words() {
+        return tokens.stream().map(Token::text).toList();
+    }
+
+    /** If the last tokens of {@code read} are this phrase, returns the index in the text at which it starts. */
+    OptionalInt startIn(List<Token> read) {
+        int first = read.size() - tokens.size();
+        if (first < 0) {
+            return OptionalInt.empty();
+        }
+        for (int i = tokens.size() - 1; i >= 0; i--) {
+            String found = read.get(first + i).text();
+            String wanted = tokens.get(i).text();
+            if (!(isPrefix && i == tokens.size() - 1 ? found.startsWith(wanted) : found.equals(wanted))) {
+                return OptionalInt.empty();
+            }
+        }
+        return OptionalInt.of(read.get(first).start());
+    }
+}

@@ -1,0 +1,2 @@
+/** Reads what people browse: the entries of a folder, and the versions of a file. */
+package apidrive.directory.files.listing;

@@ -1,0 +1,40 @@
+package apidrive.directory.files.log;
+
+import java.util.Optional;
+
+import apidrive.directory.files.change.Action;
+
+/**
+ * What a new row of the log says.
+ *
+ * @param target  the file or folder; for a move or copy, the new one
+ * @param source  where a move or copy came from, in the same space
+ * @param detail  the recipient and rights of a share, the name of a tag or of a link's sender, or
+ *                {@link #OTHER_SPACE}
+ * @param removal what S3 calls the deletion, if it concerns a version; webhooks send that, whatever the action is
+ */
+public record Event(Action action, EntryPath target, Optional<EntryPath> source, Optional<String> detail,
+        Optional<Removal> removal) {
+    /** The detail of a move from or to another space. It has no name, because a reader may not know that space. */
+    public static final String OTHER_SPACE = "another space";
+
+    /** The id of a version that was deleted, or of a delete marker that was added. */
+    public record Removal(String versionId, boolean isNewMarker) {
+    }
+
+    public static Event of(Action action, EntryPath target) {
+        return new Event(action, target, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    public Event from(EntryPath origin) {
+        return new Event(action, target, Optional.of(origin), detail, removal);
+    }
+
+    public Event withDetail(String text) {
+        return new Event(action, target, source, Optional.of(text), removal);
+    }
+
+    public Event withRemoval(Optional<Removal> ofVersion) {
+        return new Event(action, target, source, detail, ofVersion);
+    }
+}

@@ -1,0 +1,37 @@
+package apidrive.directory.files.log;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * What a folder contains at any depth. Only a caller that may see all of that gets it.
+ *
+ * @param bytes the size of the current versions of the files
+ * @param tag   changes with the folder and with anything below it
+ */
+public record FolderTotal(long bytes, long files, long tag) {
+    /** Adds the columns that {@link #of} reads to the rows of {@code entry} that are named {@code page}. */
+    public static final String JOIN = """
+            LEFT JOIN LATERAL (SELECT bytes AS total_bytes, files AS total_files, tag AS total_tag FROM directory.total
+                                WHERE page.version IS NULL AND space = page.space AND entry = page.entry
+                                LIMIT 1) AS total ON true""";
+
+    /** Reads the columns of {@link #JOIN}. A folder that is not yet counted is empty. */
+    public static FolderTotal of(ResultSet row) throws SQLException {
+        return new FolderTotal(row.getLong("total_bytes"), row.getLong("total_files"), row.getLong("total_tag"));
+    }
+
+    /**
+     * Returns this total, but with a tag that no client has if {@link Fold#catchUp} has returned false. The client
+     * then looks for changes, instead of missing them.
+     */
+    public FolderTotal withNewTagUnless(boolean isCurrent) {
+        return isCurrent ? this : new FolderTotal(bytes, files, ThreadLocalRandom.current().nextLong());
+    }
+
+    /** The tag as an entity tag of HTTP, in its quotes. */
+    public String entityTag() {
+        return "\"%016x\"".formatted(tag);
+    }
+}

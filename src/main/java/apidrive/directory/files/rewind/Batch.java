@@ -1,0 +1,205 @@
+package apidrive.directory.files.rewind;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.SqlFailure;
+import apidrive.common.sql.TimeLimit;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.files.change.Action;
+import apidrive.directory.files.change.Change;
+import apidrive.directory.files.change.Directory;
+import apidrive.directory.files.change.FolderRows;
+import apidrive.directory.files.log.EntryPath;
+import apidrive.directory.files.lookup.PathLookup;
+import apidrive.directory.files.lookup.PathLookup.Found;
+import apidrive.directory.files.rewind.BatchRows.Row;
+
+/**
+ * Runs the next steps of a rewind, in one transaction with the exclusive lock of the space. Clients may have changed
+ * anything since the plan was made, so each step is checked again. One that is no longer possible, or that object
+ * lock forbids, is skipped, and never makes the batch fail.
+ *
+ * <p>A step that moves a folder may read all that is in it. After a timeout, the next batch therefore has a tenth of
+ * the steps, and after a fast batch twice as many. So it is after the violation of a constraint. A step that fails
+ * alone is skipped, so every rewind ends.
+ */
+final class Batch {
+    private static final int MAX_STEPS = 1_000;  // usually a fraction of a second
+    /** The time limit of a batch of several steps, and so about the longest wait of other writers and rewinds. */
+    private static final Duration MAX_TIME = Duration.ofSeconds(5);
+    private static final Duration FAST = Duration.ofSeconds(1);
+
+    /** Finds nothing if another rewind has begun since the caller read this one. */
+    private static final String SIZE = "SELECT batch_size FROM directory.rewind WHERE space = ? AND started_at = ?";
+    private static final String NEXT = """
+            SELECT * FROM directory.rewind_step
+             WHERE space = ? AND number > (SELECT done FROM directory.rewind WHERE space = ?)
+             ORDER BY number LIMIT ?""";
+    private static final String FINISH = """
+            WITH deleted AS (DELETE FROM directory.rewind_step WHERE space = ? AND number BETWEEN ? AND ?)
+            UPDATE directory.rewind SET done = ?, skipped = skipped + ?, batch_size = ? WHERE space = ?""";
+    /** Changes nothing if another node has run these steps meanwhile. */
+    private static final String SHRINK = """
+            UPDATE directory.rewind SET batch_size = ? WHERE space = ? AND started_at = ? AND done = ?""";
+    private static final String FIND = Rewind.SELECT + "WHERE space = ?";
+
+    /** The steps have exceeded their time limit or violated a constraint, and are rolled back. */
+    private static final class Failed extends RuntimeException {
+        private final int space;
+        private final int done;
+        private final int nextSize;
+
+        Failed(int space, int done, int size) {
+            this.space = space;
+            this.done = done;
+            this.nextSize = size == 1 ? 0 : Math.max(1, size / 10);
+        }
+    }
+
+    private final Connection connection;
+    private final int space;
+    private final BatchRows rows;
+
+    private Batch(Change change, Found top) {
+        this.connection = change.connection();
+        this.space = top.space();
+        this.rows = new BatchRows(change, top);
+    }
+
+    /** Runs one batch, unless the rewind has finished. Returns the state of the space's rewind afterwards. */
+    static Rewind runNext(Directory directory, Database database, Rewind rewind) {
+        FilePath top = new FilePath(rewind.path().space(), List.of());
+        try {
+            return directory.change(Action.REWIND, top, rewind.starter(), change ->
+                    new Batch(change, PathLookup.find(change.connection(), top, change.caller())).run(rewind));
+        } catch (Failed batch) {
+            database.update(SHRINK, batch.nextSize, batch.space, rewind.startedAt(), batch.done);
+            return rewind;
+        }
+    }
+
+    private Rewind run(Rewind rewind) throws SQLException {
+        Optional<Integer> size = Sql.first(connection, SIZE, row -> row.getInt(1), space, rewind.startedAt());
+        List<Step> next = size.isEmpty() ? List.of()
+                : Sql.rows(connection, NEXT, Step::of, space, space, Math.max(1, size.get()));
+        List<Step> steps = next.stream().takeWhile(step -> step.isLike(next.get(0))).toList();
+        if (!steps.isEmpty()) {
+            long start = System.nanoTime();
+            int succeeded = size.get() == 0 ? 0 : runInTime(steps, size.get());
+            boolean isFast = System.nanoTime() - start < FAST.toNanos();
+            int nextSize = Math.max(1, Math.min(MAX_STEPS, isFast ? 2 * size.get() : size.get()));
+            int last = steps.get(steps.size() - 1).number();
+            Sql.run(connection, FINISH, space, steps.get(0).number(), last, last, steps.size() - succeeded, nextSize,
+                    space);
+        }
+        return Sql.first(connection, FIND, Rewind::of, space).orElse(rewind);
+    }
+
+    /** Returns how many steps have succeeded. A batch of size 1 may take as long as any other change. */
+    private int runInTime(List<Step> steps, int size) throws SQLException {
+        Duration limit = size == 1 ? TimeLimit.OF_REQUEST : MAX_TIME;
+        try {
+            TimeLimit.setStatementTimeout(connection, limit);
+            int succeeded = TimeLimit.run(connection, limit, same -> apply(steps));
+            TimeLimit.setStatementTimeout(connection, TimeLimit.OF_REQUEST);
+            return succeeded;
+        } catch (SQLException e) {
+            SqlFailure failure = new SqlFailure(e);
+            if (failure.is(SqlFailure.QUERY_CANCELED) || failure.isConstraintViolation()) {
+                throw new Failed(space, steps.get(0).number() - 1, size);
+            }
+            throw e;
+        }
+    }
+
+    /** Returns how many steps have succeeded. All have the same kind. */
+    private int apply(List<Step> steps) throws SQLException {
+        int succeeded = switch (steps.get(0).kind()) {
+            case LEAVE, PLACE -> move(steps);
+            case TRASH -> trash(steps);
+            case REVERT -> revert(steps);
+        };
+        TimeLimit.runDeferredTriggers(connection);
+        return succeeded;
+    }
+
+    /** An entry that a client has deleted or moved away meanwhile needs no step. */
+    private int trash(List<Step> steps) throws SQLException {
+        Map<Long, Row> found = rows.read(steps);
+        List<Row> present = steps.stream().filter(step -> found.containsKey(step.entry())
+                && found.get(step.entry()).parent() == step.parent()).map(step -> found.get(step.entry())).toList();
+        Set<Long> locked = rows.locked(present);
+        rows.moveToTrash(present.stream().filter(row -> !locked.contains(row.entry())).toList());
+        return steps.size() - locked.size();
+    }
+
+    private int revert(List<Step> steps) throws SQLException {
+        Map<Long, Row> found = rows.read(steps);
+        return rows.revert(steps.stream().filter(step -> found.containsKey(step.entry())
+                && found.get(step.entry()).folder().isLive()).toList(), found);
+    }
+
+    /**
+     * An entry that has the name of another goes to the trash. If it has a step too, as when two files have swapped
+     * their names, that takes it out again. So no entry ever has a temporary name.
+     */
+    private int move(List<Step> planned) throws SQLException {
+        Map<Long, Row> holders = rows.holders(planned);
+        List<Step> steps = withoutLocked(planned, holders);
+        Map<Long, Row> found = rows.read(steps);
+        Map<Long, Location> targets = rows.locate(steps.stream().map(Step::parent).toList());
+        Set<Long> moving = new HashSet<>(found.keySet());
+        holders.values().forEach(holder -> moving.add(holder.entry()));
+        Set<List<Object>> places = new HashSet<>();
+        List<Step> possible = new ArrayList<>();
+        for (Step step : steps) {
+            Optional<EntryPath> to = Optional.ofNullable(targets.get(step.parent()))
+                    .filter(folder -> folder.isLive() && Collections.disjoint(moving, folder.entries()))
+                    .flatMap(folder -> folder.child(step.key(), step.entry()));
+            Optional<Row> row = Optional.ofNullable(found.get(step.entry()));
+            boolean isPossible = to.isPresent() && (row.isEmpty()
+                    ? step.kind() == Step.Kind.PLACE && step.key().endsWith("/")
+                    : (step.kind() == Step.Kind.PLACE || !holders.containsKey(step.entry()))
+                            && fits(row.get(), to.get()));
+            if (isPossible && places.add(List.of(step.parent(), step.key()))) {
+                possible.add(step);
+            }
+        }
+        rows.moveToTrash(possible.stream().filter(step -> holders.containsKey(step.entry()))
+                .map(step -> holders.get(step.entry())).toList());
+        rows.move(possible, holders.isEmpty() ? found : rows.read(possible), targets);
+        return possible.size();
+    }
+
+    /** Leaves out the steps that would move a locked version, or take its place. */
+    private List<Step> withoutLocked(List<Step> steps, Map<Long, Row> holders) throws SQLException {
+        Set<Long> locked = rows.lockedAgainst(steps);
+        Set<Long> staying = rows.locked(holders.values());
+        return steps.stream().filter(step -> !locked.contains(step.entry()))
+                .filter(step -> !holders.containsKey(step.entry())
+                        || !staying.contains(holders.get(step.entry()).entry())).toList();
+    }
+
+    /** Whether all paths in a folder stay within their limits. The plan has checked only those of the earlier tree. */
+    private boolean fits(Row row, EntryPath to) throws SQLException {
+        FilePath from = row.folder().isLive() ? row.path().path() : to.path().first(0);
+        try {
+            FolderRows.requirePathsFit(connection, space, row.entry(), from, to.path());
+            return true;
+        } catch (ProblemException tooLong) {
+            return false;
+        }
+    }
+}

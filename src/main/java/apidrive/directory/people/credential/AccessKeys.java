@@ -1,0 +1,84 @@
+package apidrive.directory.people.credential;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.secret.MasterKey;
+import apidrive.directory.base.secret.TokenText;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+
+/** The secrets of access keys. Checking an S3 signature needs the secret, so it is stored encrypted. Thread-safe. */
+public final class AccessKeys {
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    private static final String STORE = "UPDATE directory.credential SET encrypted_secret = ? WHERE id = ?";
+    /** A former member may still have a share in the group's space, but S3 would also show its earlier versions. */
+    private static final String FIND = Credentials.BY_ID + """
+
+            AND encrypted_secret IS NOT NULL AND (folder_space IS NULL OR folder_space = account.name OR EXISTS (
+                SELECT FROM directory.membership JOIN directory.account AS team ON team.account = group_id
+                 WHERE member = credential.account AND team.name = folder_space))""";
+
+    /** An access key, and the client that a signature with it authenticates. */
+    public record Key(Identity identity, String secret) {
+        /** Omits the secret, so that it is never logged. */
+        @Override
+        public String toString() {
+            return identity.toString();
+        }
+    }
+
+    private final Database database;
+    private final MasterKey masterKey;
+    /** The keys whose use was recorded within the last minute. */
+    private final Cache<UUID, Integer> used =
+            Caffeine.newBuilder().expireAfterWrite(LastUse.PRECISION).executor(Runnable::run).build();
+
+    public AccessKeys(Database database, MasterKey masterKey) {
+        this.database = database;
+        this.masterKey = masterKey;
+    }
+
+    /** Creates an access key for the account of a session. Throws UNAUTHENTICATED if the session has just ended. */
+    public TokenText create(UUID session, Credential.Draft draft, Audit.Actor actor) {
+        return database.inTransaction(connection -> {
+            TokenText text = Credentials.create(connection, session, draft, actor);
+            Sql.run(connection, STORE, masterKey.encrypt(text.text()), text.id());
+            return text;
+        });
+    }
+
+    /**
+     * Returns a key; empty if it is unknown or has ended, its account is disabled or has left the key's group, or the
+     * master key has changed.
+     */
+    public Optional<Key> find(String id) {
+        return Optional.of(id).filter(ID.asMatchPredicate()).map(UUID::fromString)
+                .flatMap(uuid -> database.first(FIND, this::key, uuid)).flatMap(found -> found);
+    }
+
+    /** Whether the key of this client has been revoked or has expired, or its account is disabled. */
+    public boolean hasEnded(Identity identity) {
+        return new Credentials(database).find(identity.token().orElseThrow()).isEmpty();
+    }
+
+    /** Records that the key of this client signed a request. */
+    public void recordUse(Identity identity) {
+        UUID id = identity.token().orElseThrow();
+        if (used.getIfPresent(id) == null) {  // waits outside the cache, whose lock also covers other keys
+            used.put(id, database.update(Credentials.USE, id));
+        }
+    }
+
+    private Optional<Key> key(ResultSet row) throws SQLException {
+        Identity identity = Credentials.credential(row).identity();
+        return masterKey.decrypt(row.getString("encrypted_secret")).map(secret -> new Key(identity, secret));
+    }
+}

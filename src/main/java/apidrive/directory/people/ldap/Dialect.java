@@ -1,0 +1,85 @@
+package apidrive.directory.people.ldap;
+
+import static apidrive.common.problem.Problem.MALFORMED;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import apidrive.common.text.LowerCase;
+import apidrive.common.wire.ChunkId;
+
+/** How a kind of server stores people and groups. */
+enum Dialect {
+    /** The schemas of RFC 2798, 4519 and 2307, with the id of RFC 4530. */
+    OPENLDAP("LDAP", "entryUUID", "uid", List.of("mail"), "cn", "(objectClass=inetOrgPerson)",
+            "(|(objectClass=groupOfNames)(objectClass=groupOfUniqueNames)(objectClass=posixGroup))"),
+    /** The filters leave out computers, and the built-in accounts and groups. */
+    ACTIVE_DIRECTORY("Active Directory", "objectGUID", "sAMAccountName", List.of("mail", "userPrincipalName"),
+            "sAMAccountName", "(&(objectCategory=person)(objectClass=user)(!(isCriticalSystemObject=TRUE)))",
+            "(&(objectClass=group)(!(isCriticalSystemObject=TRUE)))");
+
+    /** LDAP_MATCHING_RULE_IN_CHAIN follows nested groups ([MS-ADTS] §3.1.1.3.4.4.3). */
+    private static final String NESTED_MEMBER = "member:1.2.840.113556.1.4.1941:";
+
+    /** The name of the provider in messages. */
+    final String title;
+    final String idAttribute;
+    final String nameAttribute;
+    /** Attributes by which a typed name with an @ is also searched. */
+    final List<String> addressAttributes;
+    final String groupNameAttribute;
+    final String peopleFilter;
+    final String groupFilter;
+
+    Dialect(String title, String idAttribute, String nameAttribute, List<String> addressAttributes,
+            String groupNameAttribute, String peopleFilter, String groupFilter) {
+        this.title = title;
+        this.idAttribute = idAttribute;
+        this.nameAttribute = nameAttribute;
+        this.addressAttributes = addressAttributes;
+        this.groupNameAttribute = groupNameAttribute;
+        this.peopleFilter = peopleFilter;
+        this.groupFilter = groupFilter;
+    }
+
+    /** The name in the API, such as {@code active-directory}. */
+    String text() {
+        return LowerCase.of(name()).replace('_', '-');
+    }
+
+    /** Throws MALFORMED. */
+    static Dialect parse(String text) {
+        return Stream.of(values()).filter(dialect -> dialect.text().equals(text)).findFirst()
+                .orElseThrow(() -> MALFORMED.because("Dialect must be openldap or active-directory"));
+    }
+
+    /** Returns the id that an entry keeps when it is renamed or moved, and that no later entry gets. */
+    Optional<String> subject(LdapEntry entry) {
+        if (this == OPENLDAP) {
+            return entry.text(idAttribute).map(id -> LowerCase.of(id));
+        }
+        return entry.values(idAttribute, byte[].class).stream().filter(guid -> guid.length == ChunkId.BYTES)
+                .map(guid -> ChunkId.ofDotNet(guid).uuid().toString()).findFirst();
+    }
+
+    /** Returns a filter for the entry with this {@link #subject}. */
+    String hasSubject(String subject) {
+        return this == OPENLDAP ? Filters.equal(idAttribute, subject)
+                : Filters.equal(idAttribute, new ChunkId(UUID.fromString(subject)).toDotNet());
+    }
+
+    /** Returns a filter for the groups of a person. */
+    String hasMember(LdapEntry person) {
+        if (this == ACTIVE_DIRECTORY) {
+            return Filters.equal(NESTED_MEMBER, person.dn());
+        }
+        List<String> ways = new ArrayList<>(
+                List.of(Filters.equal("member", person.dn()), Filters.equal("uniqueMember", person.dn())));
+        person.texts("uid").forEach(uid -> ways.add(Filters.equal("memberUid", uid)));
+        person.texts("memberOf").forEach(group -> ways.add(Filters.equal("entryDN", group)));  // RFC 5020
+        return Filters.anyOf(ways);
+    }
+}

@@ -1,0 +1,81 @@
+package apidrive.directory.people.signin;
+
+import java.text.Normalizer;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+import apidrive.common.gate.Admission;
+import apidrive.common.sql.Database;
+import apidrive.common.text.LowerCase;
+import apidrive.directory.base.identity.Account;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.secret.Argon2Hash;
+import apidrive.directory.base.secret.PasswordThrottle;
+import apidrive.directory.people.account.Accounts;
+
+/** The only place that verifies a typed password: against its stored hash, or else at the source. Thread-safe. */
+record PasswordCheck(Database database, PasswordThrottle throttle, PasswordSource source) {
+    /** The most characters that a password has. */
+    static final int MAX_LENGTH = 256;
+    private static final int MAX_DECOMPOSED = 4 * MAX_LENGTH;  // a letter has at most three accents
+
+    private static final String SELECT =
+            "SELECT id, hash FROM directory.credential WHERE account = ? AND kind = 'password'";
+
+    /** An account whose password was right. It has no credential if the source has verified the password. */
+    record Verified(Account account, Optional<UUID> credential) {
+    }
+
+    private record Stored(UUID id, String hash) {
+    }
+
+    /**
+     * Returns the account with this name or e-mail address; empty if there is none, if it is disabled, or if the
+     * password is wrong. Waits and throws like {@link PasswordThrottle#attempt}.
+     *
+     * @param hasSignedIn whether the client has signed in to an account before. Such clients are a target of their
+     *                    own, so they never wait for the guesses of others
+     */
+    Optional<Verified> verify(String typedName, String password, String client, Predicate<Account> hasSignedIn,
+            Admission request) {
+        Accounts accounts = new Accounts(database);
+        Optional<Account> account = accounts.findByEmail(typedName).or(() -> accounts.findByName(typedName));
+        String name = account.map(Account::name).orElse(LowerCase.of(typedName.strip()));
+        String target = (account.filter(hasSignedIn).isPresent() ? "browsers of " : "account ") + name;
+        return throttle.attempt(target, password, client, request, () -> {
+            Optional<Verified> verified = account.filter(Account::hasPassword).isPresent()
+                    ? verifyStored(account.get(), password) : verifyAtSource(name, password, client);
+            if (verified.filter(one -> !one.account().isDisabled()).isPresent()) {
+                return verified;
+            }
+            Audit.Actor actor = new Audit.Actor(account.isPresent() ? name : "unknown", client);
+            database.run(connection -> Audit.recordRefusedSignIn(connection, actor, "by password"));
+            return Optional.empty();
+        });
+    }
+
+    private Optional<Verified> verifyStored(Account account, String password) {
+        return database.first(SELECT, row -> new Stored(row.getObject(1, UUID.class), row.getString(2)), account.id())
+                .filter(stored -> Argon2Hash.matches(stored.hash(), normalize(password)))
+                .map(stored -> new Verified(account, Optional.of(stored.id())));
+    }
+
+    private Optional<Verified> verifyAtSource(String name, String password, String client) {
+        hash(password);  // so that the response time does not reveal whether the account exists
+        return source.verify(name, password, client).map(account -> new Verified(account, Optional.empty()));
+    }
+
+    /** Returns what is stored of a password. */
+    static String hash(String password) {
+        return Argon2Hash.of(normalize(password));
+    }
+
+    /**
+     * Keyboards encode letters with accents in different ways (NIST SP 800-63B §5.1.1.2). A text that is too long for
+     * any form of a password stays as it is, because sorting its accents would take quadratic time.
+     */
+    static String normalize(String password) {
+        return password.length() > MAX_DECOMPOSED ? password : Normalizer.normalize(password, Normalizer.Form.NFKC);
+    }
+}

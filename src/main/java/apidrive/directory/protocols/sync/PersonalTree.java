@@ -1,0 +1,222 @@
+package apidrive.directory.protocols.sync;
+
+import static apidrive.common.problem.Problem.DIRECTORY_UNAVAILABLE;
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.PageLimit;
+import apidrive.directory.base.connection.DataFingerprint;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.base.right.Right;
+import apidrive.directory.base.right.Rights;
+import apidrive.directory.features.search.TreeQuery;
+import apidrive.directory.files.log.FolderTotal;
+import apidrive.directory.files.lookup.PathLookup;
+import apidrive.directory.protocols.dav.Resource;
+import apidrive.directory.protocols.dav.Resources;
+
+/**
+ * The one tree that a sync app shows to a person: their own space, with a folder at its top for each group, and a file
+ * or folder for each share. Encrypted spaces are left out. For a credential that is limited to a folder, the tree is
+ * that folder. Paths in the tree are those of {@link TreeEntry}, but that of a folder may lack its slash.
+ *
+ * <p>For one request; not thread-safe. Methods throw MALFORMED for an invalid path.
+ */
+public final class PersonalTree {
+    /** Receives the entries of a listing. */
+    @FunctionalInterface
+    public interface Visitor {
+        void visit(TreeEntry entry) throws IOException;
+    }
+
+    private final Database database;
+    private final Resources resources;
+    private final Caller caller;
+    private final TreeLayout layout;
+    private String fingerprint;  // null until it is needed
+
+    /** {@code caller} has an account. An administrator gets only the rights of a person. */
+    public PersonalTree(Database database, Caller caller) {
+        this.database = database;
+        this.resources = new Resources(database);
+        this.caller = caller.withoutAdministration();
+        this.layout = new TreeLayout(database, this.caller);
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    /** Returns the path on the drive, which need not exist. */
+    public FilePath resolve(String path) {
+        return layout.place(path).path();
+    }
+
+    /** Whether the path {@linkplain TreeEntry#isFixed is fixed}. */
+    public boolean isFixed(String path) {
+        return layout.place(path).isFixed();
+    }
+
+    /**
+     * Returns a file or folder. The tag of a folder includes all changes that were committed before the call. Throws
+     * FILE_NOT_FOUND.
+     */
+    public TreeEntry get(String path) {
+        if (layout.isWholeTree(path)) {
+            return new TreeEntry("", wholeTree(), Mount.Kind.OWN, true);
+        }
+        TreeLayout.Place place = layout.place(path);
+        Resource resource = resources.findWithTotal(place.path(), caller)
+                .or(() -> place.path().isFolder() ? Optional.empty()
+                        : resources.findWithTotal(place.path().asFolder(), caller))
+                .orElseThrow(() -> FILE_NOT_FOUND.because("there is no file or folder '" + path + "'"));
+        boolean lacksSlash = resource.path().isFolder() && !path.isEmpty() && !path.endsWith("/");
+        return new TreeEntry(lacksSlash ? path + "/" : path, resource, place.kind(), place.isFixed());
+    }
+
+    /** Returns the file or folder with this {@link Resource#id}; empty if the tree has none. */
+    public Optional<TreeEntry> findById(long id) {
+        return database.autocommit(connection -> PathLookup.pathsOf(connection, List.of(id))).stream()
+                .flatMap(path -> resources.findWithTotal(path, caller).flatMap(this::entry).stream()).findFirst();
+    }
+
+    /** Returns the entry for a file or folder that the caller may see; empty if it is outside the tree. */
+    public Optional<TreeEntry> entry(Resource resource) {
+        return pathOf(resource.path()).map(path -> {
+            String[] firstAndRest = path.split("/", 2);
+            Mount mount = mountsByName().get(firstAndRest[0]);
+            return mount == null ? new TreeEntry(path, resource, Mount.Kind.OWN, path.isEmpty())
+                    : new TreeEntry(path, resource, mount.kind(), mount.entry() == resource.id());
+        });
+    }
+
+    /** Returns the path in the tree for a path on the drive; empty if it is outside the tree. Checks no rights. */
+    public Optional<String> pathOf(FilePath path) {
+        return layout.pathOf(path);
+    }
+
+    /** Returns the groups and shares of the tree, by their names at its top. */
+    public Map<String, Mount> mountsByName() {
+        return layout.mountsByName();
+    }
+
+    /**
+     * Returns the {@link DataFingerprint} of this tree. A new account with the name of a deleted one lacks its files
+     * too, so it gets another value.
+     */
+    public String dataFingerprint() {
+        if (fingerprint == null) {
+            fingerprint = new DataFingerprint(database).current();
+        }
+        return fingerprint + "-" + caller.account().orElseThrow();
+    }
+
+    /**
+     * Visits all that a folder from {@link #get} contains, or throws. No transaction is open while it visits. Throws
+     * DIRECTORY_UNAVAILABLE at the end if the directory was restored since the first call of {@link #dataFingerprint}.
+     */
+    public void forEachChild(TreeEntry folder, Visitor visitor) throws IOException {
+        forEachChild(folder, PageLimit.STREAMED, visitor);
+    }
+
+    /** Visits all that a folder contains at any depth, or throws like {@link #forEachChild(TreeEntry, Visitor)}. */
+    public void forEachBelow(TreeEntry folder, Visitor visitor) throws IOException {
+        forEachChild(folder, PageLimit.STREAMED_TREE, child -> {
+            visitor.visit(child);
+            if (child.isFolder()) {
+                forEachBelow(child, visitor);
+            }
+        });
+    }
+
+    private void forEachChild(TreeEntry folder, PageLimit limit, Visitor visitor) throws IOException {
+        boolean isWholeTree = layout.isWholeTree(folder.path());
+        if (!isWholeTree || !layout.mounts().own().isEncrypted()) {
+            resources.forEachChild(folder.resource(), caller, limit, child -> visitor.visit(
+                    new TreeEntry(folder.path() + TreeLayout.keyOf(child), child, folder.kind(), false)));
+        }
+        if (isWholeTree) {
+            forEachMount(visitor);
+        }
+        if (fingerprint != null && !fingerprint.equals(new DataFingerprint(database).current())) {
+            throw DIRECTORY_UNAVAILABLE.because("the directory was restored during this listing; ask again");
+        }
+    }
+
+    /** Visits the entries with these numbers that are in the tree, in order. No transaction is open meanwhile. */
+    public void forEachById(List<Long> ids, Visitor visitor) throws IOException {
+        resources.forEachById(ids, caller, resource -> {
+            Optional<TreeEntry> entry = entry(resource);
+            if (entry.isPresent()) {
+                visitor.visit(entry.get());
+            }
+        });
+        requireAccess();
+    }
+
+    /** Returns where a search below a path of the tree begins. Throws FILE_NOT_FOUND and FORBIDDEN. */
+    public List<TreeQuery.Top> tops(String path) {
+        if (layout.isWholeTree(path)) {
+            return Stream.concat(Stream.of(layout.mounts().own()), mountsByName().values().stream())
+                    .filter(mount -> !mount.isEncrypted())
+                    .map(mount -> new TreeQuery.Top(mount.space(), mount.entry())).toList();
+        }
+        Resource found = get(path).resource();
+        if (found.path().isFolder() && found.total().isEmpty()) {
+            throw FORBIDDEN.because("you may not list '" + path + "'");
+        }
+        return List.of(new TreeQuery.Top(found.path().space(), found.id()));
+    }
+
+    /** Returns the names of the own space and of the groups, except those that are encrypted. */
+    public List<String> spaces() {
+        return Stream.concat(Stream.of(layout.mounts().own()), layout.mounts().byName().values().stream())
+                .filter(mount -> mount.kind() != Mount.Kind.SHARE && !mount.isEncrypted()).map(Mount::space).toList();
+    }
+
+    /** Returns the quota that a folder counts against; empty if there is none, or the person may not know it. */
+    public Optional<Resources.Quota> quota(String space) {
+        return resources.quota(space, caller);
+    }
+
+    /** Leaves out a share that has ended meanwhile. A failure would let any account stop the sync of another. */
+    private void forEachMount(Visitor visitor) throws IOException {
+        Map<TreeQuery.Top, String> waiting = new HashMap<>();
+        mountsByName().forEach((name, mount) -> waiting.put(new TreeQuery.Top(mount.space(), mount.entry()), name));
+        resources.forEachById(mountsByName().values().stream().map(Mount::entry).toList(), caller, found -> {
+            String name = waiting.remove(new TreeQuery.Top(found.path().space(), found.id()));
+            if (name != null) {
+                visitor.visit(new TreeEntry(name + (found.path().isFolder() ? "/" : ""), found,
+                        mountsByName().get(name).kind(), true));
+            }
+        });
+        if (!waiting.isEmpty()) {
+            requireAccess();
+        }
+    }
+
+    /** Throws UNAUTHENTICATED if entries were left out because the caller's own access has ended. */
+    private void requireAccess() {
+        layout.reload();
+    }
+
+    private Resource wholeTree() {
+        Mounts mounts = layout.reloadWithCurrentTotals();
+        Mount own = mounts.own();
+        Rights rights = own.isEncrypted() ? new Rights(Set.of(Right.READ))
+                : caller.limit().within(layout.top(), List.of(own.entry()), Rights.ALL);
+        FolderTotal total = mounts.total();
+        return new Resource(layout.top(), own.entry(), rights, own.createdAt(), Optional.empty(), Map.of(), List.of(),
+                Optional.of(total), mounts.isCurrent(), false);
+    }
+}

@@ -1,5 +1,0 @@
-package apidrive.directory.sync;
-
-/** A part of an upload as a sync app sees it. {@code size} is in bytes. */
-public record NamedPart(String name, int number, long size) {
-}
