@@ -5,6 +5,7 @@ import static apidrive.parser.picture.Samples.greyJpeg;
 import static apidrive.parser.picture.Samples.halves;
 import static apidrive.parser.picture.Samples.insert;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.awt.Color;
 import java.awt.color.ColorSpace;
@@ -22,6 +23,7 @@ import javax.imageio.ImageTypeSpecifier;
 
 import apidrive.drive.Pictures;
 import apidrive.parser.Parsers;
+import apidrive.parser.UnreadableFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,10 +44,16 @@ class ThumbnailTaskTest {
         assertThat(describe(thumbnail(halves(format)))).isEqualTo("96x48 white black");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void reads_a_jpeg_of_200_megapixels(boolean isProgressive) throws IOException {
-        assertThat(describe(thumbnail(greyJpeg(16_384, 12_288, isProgressive)))).isEqualTo("96x72 grey grey");
+    @Test
+    void reads_a_jpeg_of_200_megapixels() throws IOException {
+        assertThat(describe(thumbnail(greyJpeg(16_384, 12_288, false)))).isEqualTo("96x72 grey grey");
+    }
+
+    @Test
+    void reads_a_progressive_jpeg_of_at_most_25_megapixels() throws IOException {
+        assertThat(describe(thumbnail(greyJpeg(5_000, 5_000, true)))).isEqualTo("96x96 grey grey");
+        assertThatThrownBy(() -> thumbnail(greyJpeg(5_000, 5_001, true))).isInstanceOf(UnreadableFile.class)
+                .hasMessageContaining("25 megapixels");
     }
 
     @Test
