@@ -1,6 +1,14 @@
-// The documentation: the key / leads to the search field, as on the Files page.
+// The documentation: ?q=WORDS shows the results of a search, and the key / leads to the field, as on the Files page.
 
-const field = document.querySelector('input[type=search]');
+import { showResults } from './docs-search.js';
+
+const field = /** @type {HTMLInputElement} */ (document.querySelector('input[type=search]'));
+const query = new URLSearchParams(location.search).get('q')?.trim().slice(0, field.maxLength);
+
+if (query) {
+  field.value = query;
+  showResults(document.querySelector('main'), query);
+}
 
 document.addEventListener('keydown', (event) => {
   if (event.key === '/' && event.target !== field && !event.ctrlKey && !event.metaKey && !event.altKey) {

@@ -44,24 +44,16 @@ final class Documentation {
                 : Optional.empty();
     }
 
-    /** Parses an existing page such as {@code install}. Its links to other pages have the form {@code ./NAME.html}. */
-    static Node parse(String name) {
-        return parse(resource(name + ".md").orElseThrow(), source(name), "./");
-    }
-
-    /** Puts HTML into the frame of all pages, with {@code query} in the search field. Both must be escaped. */
-    static String frame(String name, String title, String query, String content) {
+    /** Renders a page into the frame that all pages have. */
+    private static String page(String name, String markdown) {
         String docs = docs(name);
         String currentLink = "href=\"" + docs + name + ".html\"";
-        Map<String, String> values = Map.of("docs", docs, "title", title, "query", query, "content", content,
+        Map<String, String> values = Map.of("docs", docs,
+                "title", markdown.lines().findFirst().orElseThrow().replace("# ", ""),
+                "content", PAGE.render(parse(markdown, source(name), docs)),
                 "menu", menu(docs).replace(currentLink, currentLink + " aria-current=\"page\""));
         return PLACEHOLDER.matcher(resource("page.html").orElseThrow())
                 .replaceAll(placeholder -> Matcher.quoteReplacement(values.get(placeholder.group(1))));
-    }
-
-    private static String page(String name, String markdown) {
-        return frame(name, markdown.lines().findFirst().orElseThrow().replace("# ", ""), "",
-                PAGE.render(parse(markdown, source(name), docs(name))));
     }
 
     /** The URL of {@code /docs/}, relative to a page. */

@@ -10,11 +10,9 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Digest;
 import apidrive.directory.features.policy.Policies;
 import apidrive.http.RequestPath;
-import apidrive.http.form.Form;
 import apidrive.http.route.Route;
 import apidrive.http.route.RouteTable;
 import jakarta.servlet.FilterChain;
@@ -79,7 +77,7 @@ public final class PageFilter extends HttpFilter {
         String path = isLinkPage(request) ? LINK_PAGE : RequestPath.of(request);
         Route route = RouteTable.find(path);
         boolean isPage = route.server() == Route.Server.PAGE;
-        if (!isPage && route != RouteTable.UNKNOWN) {
+        if (!isPage && !route.equals(RouteTable.UNKNOWN)) {
             chain.doFilter(request, response);
             return;
         }
@@ -90,10 +88,6 @@ public final class PageFilter extends HttpFilter {
         }
         if (isHome(request)) {
             sendHome(path, request, response);
-            return;
-        }
-        if (isRead(request) && path.equals(SearchPage.PATH)) {
-            send(SearchPage.render(query(request)).getBytes(StandardCharsets.UTF_8), type("html"), request, response);
             return;
         }
         boolean isFile = isRead(request) && isPage;
@@ -108,15 +102,6 @@ public final class PageFilter extends HttpFilter {
             chain.doFilter(request, response);
         } else {
             send(file, type(path.endsWith("/") ? "html" : suffix(path)), request, response);
-        }
-    }
-
-    /** Returns the words of a search; none if the URL is malformed. */
-    private static String query(HttpServletRequest request) {
-        try {
-            return Form.query(request).text("q").orElse("");
-        } catch (ProblemException e) {
-            return "";
         }
     }
 
