@@ -36,7 +36,7 @@ import apidrive.postgres.failover.DirectoryPages;
 import apidrive.postgres.failover.ReplicatedDirectory;
 
 /** The part of a node that connects to the directory, and takes its turn at the directory's jobs. */
-public final class DirectoryModule implements AutoCloseable {
+final class DirectoryModule implements AutoCloseable {
     private final NodeConfig config;
     private final DirectoryLocation location;
     private final DirectoryFinder finder;
@@ -86,7 +86,7 @@ public final class DirectoryModule implements AutoCloseable {
         return known;
     }
 
-    public DirectoryConnection connection() {
+    DirectoryConnection connection() {
         return connection;
     }
 
@@ -95,7 +95,7 @@ public final class DirectoryModule implements AutoCloseable {
     }
 
     /** Whether the directory is only on this node's machine, and so is lost with it. */
-    public boolean isHere() {
+    boolean isHere() {
         return location.isHere();
     }
 
@@ -134,7 +134,7 @@ public final class DirectoryModule implements AutoCloseable {
             return List.of();
         }
         List<PeerRoute> all = new ArrayList<>(group.routes());
-        all.add(new DirectoryAddressRoute(known, keys.master(), connection::isUp, group::addressForPeers));
+        all.add(DirectoryAddressRoute.of(known, keys.master(), connection::isUp, group::addressForPeers));
         return all;
     }
 

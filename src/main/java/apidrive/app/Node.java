@@ -135,7 +135,8 @@ public final class Node implements AutoCloseable {
         this.network = new MembershipModule(context, version, () -> loadReport(load));
         context.directory().connect(network.membership(), network.client());
         this.keys = new KeyModule(context, network.membership().table());
-        this.wipedDisk = new WipedDiskFilter(context, network.client().signer(), traffic.metrics());
+        this.wipedDisk = new WipedDiskFilter(context.database(), context.directory().connection(),
+                context.directory()::isHere, network.client().signer(), traffic.metrics());
         Readiness readiness = createReadiness();
         this.policy = new PolicyModule(context, network);
         this.access = new AccessModule(context, traffic.addresses(), policy, chunks.service().blocks());

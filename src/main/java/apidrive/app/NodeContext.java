@@ -30,7 +30,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
  * @param clock             real time, the same for all WARs on this database
  * @param leaseClock        the node's running time, in which leases expire
  */
-public record NodeContext(NodeConfig config, NodeKeys keys, Database database, DirectoryModule directory, Spaces spaces,
+record NodeContext(NodeConfig config, NodeKeys keys, Database database, DirectoryModule directory, Spaces spaces,
         Disk disk, DatabaseClock clock, LeaseClock leaseClock, PrometheusMeterRegistry metrics, HealthChecks health,
         Activity activity) {
 
@@ -48,7 +48,7 @@ public record NodeContext(NodeConfig config, NodeKeys keys, Database database, D
     }
 
     /** The directory's database, for requests. Jobs use that of {@link #jobLock}. */
-    public Database directoryDatabase() {
+    Database directoryDatabase() {
         return directory.connection().database();
     }
 

@@ -1,5 +1,5 @@
 /**
- * Starts a node, and connects its parts.
+ * Starts a node, and connects its parts. It has no rules of its own.
  *
  * <p>The container calls {@link NodeListener}, which starts a {@link Node}. The node creates one module per layer,
  * such as {@link ChunkModule}, with plain constructor calls. Every request enters through {@link NodeFilter}. A
@@ -10,8 +10,6 @@
  * {@link apidrive.postgres.database.DirectoryLocation} knows where the directory is, and
  * {@link apidrive.postgres.database.DirectoryFinder} asks the peers.
  *
- * <p>{@code launch} makes the WAR executable, and {@code jetty} is its web server. {@code postgres} runs the embedded
- * PostgreSQL, and {@code failover} the standbys of an embedded directory. {@code backup} and {@code recovery} have the
- * commands that save a drive and bring it back.
+ * <p>{@code launch} makes the WAR executable, and {@code jetty} is its web server.
  */
 package apidrive.app;

@@ -49,6 +49,7 @@ import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.files.version.Precondition;
 import apidrive.directory.files.version.PrivateContent;
 import apidrive.directory.files.version.VersionDraft;
+import apidrive.directory.people.account.SpaceDeletion;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.object.ObjectHasher;
@@ -107,7 +108,7 @@ final class SpaceWithStores implements AutoCloseable {
     }
 
     void deleteSpace(String name) {
-        runner.run(connection -> Spaces.delete(connection, name));
+        runner.run(connection -> SpaceDeletion.delete(connection, name));
     }
 
     FaultyStore addStore() {

@@ -48,6 +48,6 @@ public final class RecentSignInResource {
         Sessions.Opened proof = passwords.signIn(person.name(), fields.required("Password"), fields.text("Code"),
                 authenticator.device(request, Sessions.Kind.BROWSER),
                 account -> person.account().equals(Optional.of(account.id())), RequestScope.admission(request));
-        recent.renew(person.requireSession(), proof);
+        recent.renew(person.requireSession(), proof.identity());
     }
 }

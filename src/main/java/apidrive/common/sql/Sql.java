@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -142,6 +143,11 @@ public final class Sql {
     /** Returns a value for a parameter of the type {@code bytea[]}, with one element, or null, for each item. */
     public static <T> byte[][] byteArrays(Collection<T> items, Function<T, byte[]> value) {
         return items.stream().map(value).toArray(byte[][]::new);
+    }
+
+    /** Reads the {@code uuid} in the first column: a {@link Reader} for statements that return ids. */
+    public static UUID uuid(ResultSet row) throws SQLException {
+        return row.getObject(1, UUID.class);
     }
 
     /** Returns the elements of an array column, of which none is null; none if the column is null. */

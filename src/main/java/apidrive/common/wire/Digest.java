@@ -1,5 +1,10 @@
 package apidrive.common.wire;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
@@ -11,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class Digest {
     /** The length of a digest in bytes. */
     public static final int BYTES = 32;
+    private static final int BUFFER_BYTES = 65_536;
     private static final int WARM_UP_BYTES = 65_536;
     private static final int WARM_UP_ROUNDS = 2_000;  // takes 0.1 s after JIT compilation, 0.5 s before
     private static final String ONLY_QUICK_COMPILER = "emulated-client";  // HotSpot with -XX:TieredStopAtLevel=1
@@ -47,6 +53,23 @@ public final class Digest {
     public static Digest of(byte[] data, int offset, int length) {
         MessageDigest sha256 = begin("SHA-256");
         sha256.update(data, offset, length);
+        return new Digest(sha256.digest());
+    }
+
+    /** Hashes the UTF-8 bytes of a text. */
+    public static Digest ofText(String text) {
+        return of(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Hashes a file without holding all its bytes in memory. */
+    public static Digest ofFile(Path file) throws IOException {
+        MessageDigest sha256 = begin("SHA-256");
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] buffer = new byte[BUFFER_BYTES];
+            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+                sha256.update(buffer, 0, read);
+            }
+        }
         return new Digest(sha256.digest());
     }
 

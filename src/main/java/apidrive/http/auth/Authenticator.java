@@ -113,7 +113,7 @@ public final class Authenticator {
 
     /** {@linkplain RecentSignIn#renew Renews} the sign-in of the client. Throws like {@link #requireSession}. */
     public void renewSignIn(HttpServletRequest request, Sessions.Opened proof) {
-        new RecentSignIn(directory.database()).renew(require(request).requireSession(), proof);
+        new RecentSignIn(directory.database()).renew(require(request).requireSession(), proof.identity());
     }
 
     /**

@@ -15,14 +15,13 @@ import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.common.wire.NodeId;
 import apidrive.directory.base.secret.MasterKey;
 
 /**
  * Tells a node of the closed network which drive this node belongs to, and a full node also where the directory is.
  * The caller proves that it has the master key by encrypting its own id, and the address is encrypted with that key.
  */
-public final class DirectoryAddressRoute implements PeerRoute {
+public final class DirectoryAddressRoute {
     private static final String PATH = "/api/peer/directory-address";
     private static final Duration TIMEOUT = Duration.ofSeconds(15);  // an embedded directory may have to restart
     private static final int MAX_BYTES = 16_384;
@@ -38,18 +37,7 @@ public final class DirectoryAddressRoute implements PeerRoute {
     public record Answer(Optional<Position> drive, Optional<DirectoryAddress> address, boolean isWrongKey) {
     }
 
-    private final KnownDirectory known;
-    private final Optional<MasterKey> masterKey;
-    private final BooleanSupplier isUp;
-    private final Supplier<Optional<DirectoryAddress>> address;
-
-    /** {@code masterKey} is empty on a storage node. */
-    public DirectoryAddressRoute(KnownDirectory known, Optional<MasterKey> masterKey, BooleanSupplier isUp,
-            Supplier<Optional<DirectoryAddress>> address) {
-        this.known = known;
-        this.masterKey = masterKey;
-        this.isUp = isUp;
-        this.address = address;
+    private DirectoryAddressRoute() {
     }
 
     /** Asks a peer. Throws what {@link PeerClient#call} throws. */
@@ -64,34 +52,22 @@ public final class DirectoryAddressRoute implements PeerRoute {
                 answer.get("WrongKey", Boolean.class).orElse(false));
     }
 
-    @Override
-    public String path() {
-        return PATH;
-    }
-
-    @Override
-    public int maxBytes() {
-        return MAX_BYTES;
-    }
-
-    @Override
-    public boolean isForMembers() {
-        return false;
-    }
-
-    @Override
-    public List<ByteBuffer> handle(NodeId sender, byte[] body) {
-        Document answer = new Document();
-        known.position().ifPresent(position ->
-                answer.with("Directory", position.directory().toString()).with("Epoch", position.epoch()));
-        masterKey.filter(key -> isUp.getAsBoolean()).ifPresent(key -> {
-            Optional<String> proof = Format.BSON.readDocument(body).text("Proof");
-            if (proof.filter(text -> key.proves(text, PROOF + sender)).isPresent()) {
-                address.get().ifPresent(found -> answer.with("Address", key.encrypt(found.text())));
-            } else {
-                answer.with("WrongKey", true);
-            }
+    /** Returns the route, which a node may call before it joins. {@code masterKey} is empty on a storage node. */
+    public static PeerRoute of(KnownDirectory known, Optional<MasterKey> masterKey, BooleanSupplier isUp,
+            Supplier<Optional<DirectoryAddress>> address) {
+        return new PeerRoute.Of(PATH, MAX_BYTES, false, (sender, body) -> {
+            Document answer = new Document();
+            known.position().ifPresent(position ->
+                    answer.with("Directory", position.directory().toString()).with("Epoch", position.epoch()));
+            masterKey.filter(key -> isUp.getAsBoolean()).ifPresent(key -> {
+                Optional<String> proof = Format.BSON.readDocument(body).text("Proof");
+                if (proof.filter(text -> key.proves(text, PROOF + sender)).isPresent()) {
+                    address.get().ifPresent(found -> answer.with("Address", key.encrypt(found.text())));
+                } else {
+                    answer.with("WrongKey", true);
+                }
+            });
+            return List.of(ByteBuffer.wrap(Format.BSON.write(answer)));
         });
-        return List.of(ByteBuffer.wrap(Format.BSON.write(answer)));
     }
 }

@@ -6,14 +6,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
-import apidrive.app.NodeContext;
 import apidrive.cluster.transport.RequestSigner;
 import apidrive.common.gate.RequestClass;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.NodeId;
+import apidrive.directory.base.connection.DirectoryConnection;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.RequestMetrics;
 import apidrive.http.route.Route;
@@ -48,18 +49,23 @@ public final class WipedDiskFilter extends HttpFilter {
              WHERE created_at < now() - interval '1 hour' AND EXISTS (SELECT FROM apidrive.chunk)""";
     private static final String OTHER_NODE = "SELECT FROM directory.heartbeat WHERE node <> ? LIMIT 1";
 
-    private final transient NodeContext context;
+    private final transient Database database;
+    private final transient DirectoryConnection directory;
+    private final transient BooleanSupplier isDirectoryHere;
     private final transient RequestSigner signer;
     private final transient RequestMetrics metrics;
     private final AtomicBoolean isNoticing = new AtomicBoolean();
     private volatile boolean isCalled;
     private volatile boolean isClaimed;
 
-    public WipedDiskFilter(NodeContext context, RequestSigner signer, RequestMetrics metrics) {
-        this.context = context;
+    public WipedDiskFilter(Database database, DirectoryConnection directory, BooleanSupplier isDirectoryHere,
+            RequestSigner signer, RequestMetrics metrics) {
+        this.database = database;
+        this.directory = directory;
+        this.isDirectoryHere = isDirectoryHere;
         this.signer = signer;
         this.metrics = metrics;
-        this.isCalled = context.database().first(IS_CALLED, row -> true).isPresent();
+        this.isCalled = database.first(IS_CALLED, row -> true).isPresent();
         this.isClaimed = !signer.isClosed();  // in an open network, every node has a drive of its own
     }
 
@@ -98,22 +104,22 @@ public final class WipedDiskFilter extends HttpFilter {
     }
 
     private void notice(NodeId receiver) {
-        if (context.database().first(HAS_SERVED_CHUNKS, row -> true).isPresent()) {
+        if (database.first(HAS_SERVED_CHUNKS, row -> true).isPresent()) {
             isClaimed = true;
-        } else if (context.directory().isHere() && context.directory().connection().isUp() && !isClaimed()) {
+        } else if (isDirectoryHere.getAsBoolean() && directory.isUp() && !isClaimed()) {
             isCalled = true;
             LOG.error("Clients are refused: {}. expected={}", ADVICE, receiver);
-            context.database().update(SET_CALLED, receiver.uuid());
+            database.update(SET_CALLED, receiver.uuid());
         }
     }
 
     /** A drive that has been claimed once stays so until the node stops. */
     private boolean isClaimed() {
         try {
-            Database directory = context.directoryDatabase();
-            if (!isClaimed && context.directory().connection().isUp() && (EmptyDrive.hasData(directory)
-                    || directory.first(OTHER_NODE, row -> true, signer.id().uuid()).isPresent())) {
-                context.database().update(SET_CALLED, (Object) null);
+            Database names = directory.database();
+            if (!isClaimed && directory.isUp() && (EmptyDrive.hasData(names)
+                    || names.first(OTHER_NODE, row -> true, signer.id().uuid()).isPresent())) {
+                database.update(SET_CALLED, (Object) null);
                 isClaimed = true;
             }
         } catch (SqlFailure | ProblemException e) {

@@ -6,20 +6,29 @@ import java.util.List;
 import java.util.Set;
 
 import apidrive.common.sql.Sql;
-import apidrive.directory.people.credential.Credentials;
 
 /**
  * Checks whether an authenticated client still has its access: its session or credential has not ended, its account is
  * enabled, and an administrator is still one. A client without a session or credential passes.
  */
 public final class AccessCheck {
+    /**
+     * The condition that the row {@code credential} has not expired. A token or link of the drive administers only
+     * while the account that created it does.
+     */
+    public static final String IS_IN_FORCE = """
+            (credential.ends_at IS NULL OR credential.ends_at > now())
+            AND (credential.account IS NOT NULL OR NOT credential.administers OR (
+                 SELECT (maker.is_administrator AND NOT maker.is_disabled) IS TRUE
+                   FROM directory.origin LEFT JOIN directory.account AS maker USING (account)
+                  WHERE token = credential.id AND origin.account IS NOT NULL) IS NOT FALSE)""";
     private static final String HAS_ACCESS = """
             SELECT FROM (SELECT account, administers FROM directory.credential WHERE id = %%s AND %s
                           UNION ALL
                          SELECT account, true FROM directory.session WHERE id = %%s AND ends_at > now()) AS sent
               LEFT JOIN directory.account USING (account)
              WHERE account IS NOT DISTINCT FROM %%s AND is_disabled IS NOT TRUE
-               AND (NOT %%s OR administers AND is_administrator IS NOT FALSE)""".formatted(Credentials.IS_IN_FORCE);
+               AND (NOT %%s OR administers AND is_administrator IS NOT FALSE)""".formatted(IS_IN_FORCE);
     private static final String PASSES = HAS_ACCESS.formatted("?::uuid", "?::uuid", "?::uuid", "?");
     private static final String FAILING = """
             SELECT place FROM unnest(?::uuid[], ?::uuid[], ?::uuid[], ?::boolean[])

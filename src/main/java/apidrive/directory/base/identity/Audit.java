@@ -38,6 +38,8 @@ public final class Audit {
     private static final int MAX_PER_DAY = 200;  // of each kind that a stranger can cause
     private static final int MAX_CHANGES_PER_DAY = 5_000;  // a manager's script may fill a large group
     private static final int MIN_PER_ACTION = 20;  // rows a day, also beyond these limits
+    private static final String LOCK_ACCOUNT =
+            "SELECT FROM directory.account WHERE account = ?::uuid FOR NO KEY UPDATE";
     private static final String LAST_OF_DAY = " (further actions of this kind are only in the servers' logs)";
     /** Counts nothing for the changes of an administrator. */
     private static final String ROWS_LEFT = """
@@ -93,6 +95,11 @@ public final class Audit {
         /** Whether {@link #requireAccess} would pass; always true for an actor that has not signed in. */
         public boolean hasAccess(Connection connection) throws SQLException {
             return AccessCheck.passes(connection, new Identity(name, account, isAdministrator, session, credential));
+        }
+
+        /** Locks the row of the actor's account, if it has one, until the transaction ends. */
+        public void lockAccount(Connection connection) throws SQLException {
+            Sql.run(connection, LOCK_ACCOUNT, account.orElse(null));
         }
 
         /** A token of the drive can have any name, so the name alone does not tell. */

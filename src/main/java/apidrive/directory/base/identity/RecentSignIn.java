@@ -11,7 +11,6 @@ import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.directory.people.credential.Sessions;
 
 /**
  * Keeps a credential from creating a stronger one: a step that gives lasting control needs a sign-in of the last ten
@@ -55,12 +54,12 @@ public record RecentSignIn(Database database) {
     }
 
     /**
-     * Ends the new session {@code proof}, and counts its sign-in for {@code session}. So a browser keeps its cookie,
-     * and uploads in its other tabs go on. Throws FORBIDDEN if the two have different accounts.
+     * Ends the new session of {@code proof}, and counts its sign-in for {@code session}. So a browser keeps its
+     * cookie, and uploads in its other tabs go on. Throws FORBIDDEN if the two have different accounts.
      */
-    public void renew(UUID session, Sessions.Opened proof) {
-        if (database.update(RENEW, proof.secret().id(), session) == 0) {
-            throw FORBIDDEN.because("you have signed in as " + proof.identity().name()
+    public void renew(UUID session, Identity proof) {
+        if (database.update(RENEW, proof.requireSession(), session) == 0) {
+            throw FORBIDDEN.because("you have signed in as " + proof.name()
                     + ", but this page is open for another account");
         }
     }

@@ -28,7 +28,8 @@ import apidrive.directory.base.path.FilePath;
  * @param lockTokens      the tokens of WebDAV locks that the request contains
  * @param credential      id of the token, app password, access key or OAuth grant that the client sent; empty for a
  *                        session
- * @param limit           the limit of that credential, which {@link apidrive.directory.files.lookup.PathLookup} applies
+ * @param limit           the limit of that credential, which {@link apidrive.directory.files.lookup.PathLookup}
+ * applies
  * @param owner           against which its public files and objects count
  * @param session         id of the session, if the client sent a cookie or a JWT
  * @param sender          the name that the user of a link has given, which is not verified

@@ -1,6 +1,7 @@
 package apidrive.directory.base.right;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,6 +15,11 @@ import apidrive.common.sql.Sql;
  */
 public final class Roles {
     private static final String HAS = "SELECT FROM directory.space WHERE name = ? AND ? || account = ANY (?)";
+    private static final String MANAGED_SPACE = """
+            SELECT space, is_administrator OR 'manager ' || account = ANY (subjects)
+              FROM (SELECT ?::boolean, ?::text[]) AS caller (is_administrator, subjects), directory.space
+             WHERE name = ? AND account IS NOT NULL
+               AND (is_administrator OR 'account ' || account = ANY (subjects))""";
 
     private Roles() {
     }
@@ -33,6 +39,18 @@ public final class Roles {
         if (!caller.isAdministrator() && !has(connection, space, caller, role)) {
             throw refusal(role, action);
         }
+    }
+
+    /** Returns the number of a private space that the caller manages. Throws NOT_FOUND and FORBIDDEN. */
+    public static int managedSpace(Connection connection, String name, Caller caller) throws SQLException {
+        String text = name.contains("\0") ? "" : name;  // PostgreSQL refuses text with NUL
+        return Sql.first(connection, MANAGED_SPACE, row -> {
+            if (!row.getBoolean(2)) {
+                throw refusal(GroupRole.MANAGER, "see or change its storage, settings and webhooks");
+            }
+            return row.getInt(1);
+        }, caller.isAdministrator(), caller.subjects(connection), text)
+                .orElseThrow(() -> NOT_FOUND.because("you have no private space '" + name + "'"));
     }
 
     /** The error of {@link #require}. */

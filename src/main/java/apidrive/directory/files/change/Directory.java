@@ -30,6 +30,7 @@ import apidrive.directory.files.lookup.FileLookup;
 import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.lookup.PathState;
+import apidrive.directory.files.quota.RemainingQuota;
 import apidrive.directory.files.rows.EntryRows;
 import apidrive.directory.files.rows.LockRows;
 import apidrive.directory.files.rows.LockedVersions;
@@ -119,8 +120,8 @@ public final class Directory {
             }
             LockRows.requireWritable(connection, found.space(), found.isVisible() ? path : path.parent(), caller);
             transactions.requireRoom(Action.WRITE, caller);
-            return found.rights().has(Right.SEE) && !caller.isLink() ? Spaces.roomFor(connection, file)
-                    : Spaces.quotaBound(connection, path.space());
+            return found.rights().has(Right.SEE) && !caller.isLink() ? RemainingQuota.forFile(connection, file)
+                    : RemainingQuota.bound(connection, path.space());
         });
     }
 

@@ -28,7 +28,7 @@ import apidrive.directory.files.log.Event;
 import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.quota.Ledger;
-import apidrive.directory.files.space.Spaces;
+import apidrive.directory.files.quota.RemainingQuota;
 
 /**
  * A copy of a folder within its space that has yet to be finished. Each transaction copies one page of a recursive
@@ -157,7 +157,7 @@ public record FolderCopy(EntryPath source, FilePath to, String after, EntryPath 
     private void requireQuota(Connection connection, long freedBytes) throws SQLException {
         long size = Sql.first(connection, SIZE, row -> row.getLong(1), source.space(), source.entry().orElseThrow())
                 .orElse(0L);
-        if (size > Spaces.remainingQuota(connection, to.space(), Math.max(0, freedBytes))) {
+        if (size > RemainingQuota.of(connection, to.space(), Math.max(0, freedBytes))) {
             throw Ledger.overQuota();
         }
     }

@@ -3,7 +3,7 @@
  * a number of days, within a budget in bytes, and over the budget the bytes that were current for the shortest time
  * go first. A limit on the number of versions was rejected, because a few autosaves would erase last month's work.
  *
- * <p>Writers only mark what they replace, and {@link apidrive.directory.files.history.HistoryJob} removes it. Choosing in
- * the writer's transaction was rejected, because that needs the whole history.
+ * <p>Writers only mark what they replace, and {@link apidrive.directory.files.history.HistoryJob} removes it. Choosing
+ * in the writer's transaction was rejected, because that needs the whole history.
  */
 package apidrive.directory.files.history;

@@ -5,8 +5,8 @@
  * <ol>
  * <li>Current files fit the quota, exactly. So do unfinished uploads. The number of files fits the drive's limit for
  *     each space, which may lag by seconds. {@link apidrive.directory.files.quota.Ledger} checks these.
- * <li>History fits its budget ({@link apidrive.directory.history}). Deleted bytes stay for the restore window, unless
- *     the drive is short of room ({@link apidrive.cluster.release.PinReleaseJob}).
+ * <li>History fits its budget ({@link apidrive.directory.files.history}). Deleted bytes stay for the restore window,
+ *     unless the drive is short of room ({@link apidrive.cluster.release.PinReleaseJob}).
  * <li>On a full disk, only reading, deleting, signing in and administration work
  *     ({@link apidrive.common.sql.DirectoryRoom}).
  * </ol>

@@ -40,12 +40,14 @@ public final class SpaceLock {
     private SpaceLock() {
     }
 
+    /** Waits for the lock without a limit of its own; a shared lock waits only for an exclusive one. */
     public static void acquire(Connection connection, String space, boolean isExclusive) throws SQLException {
         Sql.rows(connection, SELECT + (isExclusive ? EXCLUSIVE : SHARED), row -> row, key(space));
     }
 
     /** Acquires the lock for a request. Each further statement may take {@link TimeLimit#OF_REQUEST}. */
-    public static void acquireForRequest(Connection connection, String space, boolean isExclusive) throws SQLException {
+    public static void acquireForRequest(Connection connection, String space, boolean isExclusive)
+            throws SQLException {
         Sql.rows(connection, SELECT + (isExclusive ? EXCLUSIVE : SHARED) + SHORT_STATEMENTS, row -> row, key(space),
                 timeout());
     }

@@ -1,6 +1,5 @@
 package apidrive.directory.files.space;
 
-import static apidrive.common.problem.Problem.FOLDER_NOT_EMPTY;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.sql.Connection;
@@ -18,17 +17,12 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.GroupRole;
+import apidrive.directory.base.right.Roles;
 import apidrive.directory.base.right.Subjects;
-import apidrive.directory.features.store.StoreRows;
-import apidrive.directory.features.store.Stores;
 import apidrive.directory.files.history.History;
-import apidrive.directory.files.lookup.PathState;
-import apidrive.directory.files.rows.LockedVersions;
-import apidrive.directory.protocols.multipart.MultipartRows;
-import com.google.common.math.LongMath;
 
 /**
- * The rows of {@code space}: creation, settings, and the use of the quota. Static methods run in the caller's
+ * The rows of {@code space}: their creation, their settings, and what they use. Static methods run in the caller's
  * transaction. Thread-safe.
  */
 public final class Spaces {
@@ -61,20 +55,12 @@ public final class Spaces {
     private static final String ANY_ENTRY = """
             SELECT entry FROM directory.space JOIN directory.entry USING (space)
              WHERE name = ? AND parent IS NOT NULL LIMIT 1""";
-    private static final String DELETE = """
-            WITH deleted AS (DELETE FROM directory.space WHERE name = ? RETURNING space),
-                 steps AS (DELETE FROM directory.rewind_step WHERE space = (SELECT space FROM deleted))
-            DELETE FROM directory.entry WHERE space = (SELECT space FROM deleted) AND parent IS NULL""";
-    private static final String ROOM = """
-            SELECT quota - directory.used_bytes(space, account) FROM directory.space
-             WHERE name = ? AND quota IS NOT NULL""";
     /** The peak keeps a lower quota from removing the history that the space has. */
     private static final String SET_QUOTA = """
             UPDATE directory.space
                SET quota = ?, peak = (directory.balance('space ' || space)).stored_bytes,
                    peak_until = now() + make_interval(days => history_days)
              WHERE name = ?""";
-    private static final String QUOTA = "SELECT quota FROM directory.space WHERE name = ? AND quota IS NOT NULL";
     private static final String SETTINGS = """
             SELECT history_days, copies, compresses, s3_history, search_in_contents
               FROM directory.space WHERE name = ?""";
@@ -186,10 +172,12 @@ public final class Spaces {
         return settings(database, name);
     }
 
+    /** Returns how a space stores new files. Throws NOT_FOUND. */
     public static SpaceSettings settings(Database database, String name) {
         return database.first(SETTINGS, Spaces::read, name).orElseThrow(() -> unknown(name));
     }
 
+    /** Returns the settings of the space of an account, or of one of its groups; empty for other spaces. */
     public static Optional<SpaceSettings> settingsOfOwn(Database database, String name, UUID account) {
         return database.first(OWN_SETTINGS, Spaces::read, name, account, account);
     }
@@ -204,7 +192,7 @@ public final class Spaces {
     public void configure(String name, SpaceSettings settings, Caller caller) {
         caller.requireSignIn();
         database.run(connection -> {
-            int space = StoreRows.ownSpace(connection, name, caller);
+            int space = Roles.managedSpace(connection, name, caller);
             Optional<SpaceSettings> old = Sql.first(connection, SETTINGS + " FOR NO KEY UPDATE", Spaces::read, name);
             Sql.run(connection, CONFIGURE, settings.historyDays(), settings.keepsS3History(),
                     settings.copies().orElse(null), settings.isCompressed(), settings.searchesContents(), space);
@@ -235,46 +223,9 @@ public final class Spaces {
         return !Sql.exists(connection, ANY_ENTRY, name);
     }
 
-    /**
-     * Deletes a space. Throws OBJECT_LOCKED, and FOLDER_NOT_EMPTY if it contains anything, in the trash or outside.
-     */
-    public static void delete(Connection connection, String name) throws SQLException {
-        SpaceLock.acquire(connection, name, true);
-        LockedVersions.requireNoneIn(connection, name);
-        if (!isEmpty(connection, name)) {
-            throw FOLDER_NOT_EMPTY.because("the space '" + name + "' or its trash still contains files or folders; "
-                    + "delete them first");
-        }
-        MultipartRows.deleteAll(connection, name);
-        Stores.removeAll(connection, name);
-        Sql.run(connection, DELETE, name);
-    }
-
     /** Waits for the running changes of a space, and stops all others until the transaction ends. */
     public static void stopChanges(Connection connection, String space) throws SQLException {
         SpaceLock.acquire(connection, space, true);
-    }
-
-    /** Returns how many bytes a new version of this file, which need not exist, may have. */
-    public static long roomFor(Connection connection, PathState file) throws SQLException {
-        long freed = file.version().filter(any -> file.found().isVisible() && file.makesHistory())
-                .map(version -> version.object().size()).orElse(0L);
-        return remainingQuota(connection, file.found().path().space(), freed);
-    }
-
-    /** Returns how many bytes the quota allows for a write that frees {@code freed}, and at least that many. */
-    public static long remainingQuota(Connection connection, String name, long freed) throws SQLException {
-        return Sql.first(connection, ROOM, row -> LongMath.saturatedAdd(Math.max(0, row.getLong(1)), freed), name)
-                .orElse(Long.MAX_VALUE);
-    }
-
-    /**
-     * Returns a bound for {@link #remainingQuota} that does not depend on what the space contains: the next power of
-     * two above its quota.
-     */
-    public static long quotaBound(Connection connection, String name) throws SQLException {
-        return Sql.first(connection, QUOTA, row -> Long.highestOneBit(row.getLong(1)) << 1, name)
-                .filter(bound -> bound >= 0).orElse(Long.MAX_VALUE);
     }
 
     private static SpaceSettings read(ResultSet row) throws SQLException {

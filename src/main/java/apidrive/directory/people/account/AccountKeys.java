@@ -14,7 +14,6 @@ import apidrive.directory.base.identity.Account;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.origin.OriginKind;
 import apidrive.directory.base.origin.Origins;
-import apidrive.directory.people.credential.Credentials;
 
 /** The key pairs with which accounts open encrypted spaces. Clients encrypt the private keys. Thread-safe. */
 public final class AccountKeys {
@@ -66,7 +65,7 @@ public final class AccountKeys {
     /** Stores the key pair of an account. Throws KEY_CONFLICT if it has one. */
     public void create(UUID account, Key key, Audit.Actor actor) {
         database.run(connection -> {
-            Credentials.lockAccount(connection, actor);
+            actor.lockAccount(connection);
             if (Sql.run(connection, INSERT, account, key.publicKey(), key.byPassword(), key.byRecoveryKey()) == 0) {
                 throw KEY_CONFLICT.because("you have an encryption password already");
             }
@@ -81,7 +80,7 @@ public final class AccountKeys {
      */
     public void changePassword(UUID account, byte[] publicKey, byte[] byPassword, Audit.Actor actor) {
         database.run(connection -> {
-            Credentials.lockAccount(connection, actor);
+            actor.lockAccount(connection);
             if (Sql.run(connection, SET_PASSWORD, byPassword, account, publicKey) == 0) {
                 throw KEY_CONFLICT.because("this is not the key pair of your account");
             }
@@ -93,7 +92,7 @@ public final class AccountKeys {
     /** Deletes a key pair with its envelopes. Throws KEY_CONFLICT if a space would lose its last key. */
     public void delete(UUID account, Audit.Actor actor) {
         database.run(connection -> {
-            Credentials.lockAccount(connection, actor);
+            actor.lockAccount(connection);
             List<String> spaces = lockLastKeys(connection, account).stream().map(LastKey::space).toList();
             if (!spaces.isEmpty()) {
                 throw KEY_CONFLICT.because("only you have the key of " + String.join(", ", spaces)

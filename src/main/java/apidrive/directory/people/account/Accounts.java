@@ -140,7 +140,7 @@ public final class Accounts {
             RecentSignIn.require(connection, actor);
         }
         Optional<UUID> id = AccountNames.isReserved(name) ? Optional.empty()
-                : Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), name,
+                : Sql.first(connection, INSERT, Sql::uuid, name,
                         Account.label(draft.displayName().filter(text -> !text.isBlank()).orElse(name)),
                         draft.isGroup(), draft.isAdministrator());
         Spaces.create(connection, name, id.orElseThrow(() -> NAME_TAKEN.because("the name '" + name + "' is in use")));
@@ -170,8 +170,7 @@ public final class Accounts {
 
     /** Returns the account {@link AccountNames#OF_SETTINGS}, locked. Creates it if needed. */
     public static Account lockAccountOfSettings(Connection connection, Audit.Actor actor) throws SQLException {
-        Optional<UUID> id = Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), OF_SETTINGS,
-                OF_SETTINGS, false, false);
+        Optional<UUID> id = Sql.first(connection, INSERT, Sql::uuid, OF_SETTINGS, OF_SETTINGS, false, false);
         if (id.isPresent()) {
             Spaces.create(connection, OF_SETTINGS, id.get());
             Audit.recordSuccess(connection, actor, "create-account", OF_SETTINGS);
@@ -237,7 +236,7 @@ public final class Accounts {
     public void delete(String name, Audit.Actor actor) {
         database.run(connection -> {
             Account account = lockWithSpace(connection, name);
-            Spaces.delete(connection, account.name());
+            SpaceDeletion.delete(connection, account.name());
             deleteWithoutSpace(connection, account, actor);
         });
     }

@@ -193,7 +193,7 @@ public final class Departures {
     }
 
     private static void delete(Connection connection, Account person, Audit.Actor actor) throws SQLException {
-        Spaces.delete(connection, person.name());
+        SpaceDeletion.delete(connection, person.name());
         Accounts.deleteWithoutSpace(connection, person, actor);
     }
 

@@ -23,7 +23,7 @@ import apidrive.directory.files.change.Directory;
 import apidrive.directory.files.lookup.Bucket;
 import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.files.lookup.PathState;
-import apidrive.directory.files.space.Spaces;
+import apidrive.directory.files.quota.RemainingQuota;
 import apidrive.directory.files.version.Precondition;
 import apidrive.directory.files.version.VersionDraft;
 import apidrive.directory.protocols.s3.KeyAttributes;
@@ -35,9 +35,9 @@ import apidrive.directory.protocols.s3.VersionLocks;
 /**
  * The multipart uploads of private spaces. Each change is one transaction that locks the upload's row, so each part
  * either becomes a part of the file or is released, never both. The caller needs the rights to add and delete in the
- * whole space, or is a guest that {@link apidrive.directory.features.access.BucketGuests} has admitted. A guest and a limited
- * credential have only the uploads that they started. Methods throw UPLOAD_NOT_FOUND, and the errors of {@link Keys}.
- * Thread-safe.
+ * whole space, or is a guest that {@link apidrive.directory.features.access.BucketGuests} has admitted. A guest and a
+ * limited credential have only the uploads that they started. Methods throw UPLOAD_NOT_FOUND, and the errors of
+ * {@link Keys}. Thread-safe.
  */
 public final class Multiparts {
     /** An upload and its parts in order, read at one moment. A complete upload has no parts. */
@@ -112,8 +112,8 @@ public final class Multiparts {
     /** Returns how many bytes a part may have, so that the completed file fits into the quota as it is now. */
     public long room(Multipart upload, Caller caller, int number) {
         return database.inSnapshot(connection -> {
-            long room = caller.isGuest() ? Spaces.quotaBound(connection, upload.key().space())
-                    : Spaces.roomFor(connection, PathState.find(connection, upload.key().path(), caller));
+            long room = caller.isGuest() ? RemainingQuota.bound(connection, upload.key().space())
+                    : RemainingQuota.forFile(connection, PathState.find(connection, upload.key().path(), caller));
             return room == Long.MAX_VALUE ? room : room - PartRows.sizeOfOthers(connection, upload, number);
         });
     }

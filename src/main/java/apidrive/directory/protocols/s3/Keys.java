@@ -28,10 +28,10 @@ import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.lookup.PathState;
 import apidrive.directory.files.lookup.SharedLookups;
+import apidrive.directory.files.quota.RemainingQuota;
 import apidrive.directory.files.rows.EntryRows;
 import apidrive.directory.files.rows.FileRows;
 import apidrive.directory.files.rows.LockRows;
-import apidrive.directory.files.space.Spaces;
 import apidrive.directory.files.version.FileStat;
 import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.files.version.ObjectLock;
@@ -100,11 +100,11 @@ public final class Keys {
             LockRows.requireWritable(connection, found.space(), found.exists() ? found.path() : found.path().parent(),
                     caller);
             if (caller.isGuest()) {
-                return Spaces.quotaBound(connection, key.space());  // an early refusal would reveal the used bytes
+                return RemainingQuota.bound(connection, key.space());  // an early refusal would reveal the used bytes
             }
             long freed = bucket.versioning() == Bucket.Versioning.ENABLED ? 0
                     : current.map(file -> file.object().size()).orElse(0L);
-            return Spaces.remainingQuota(connection, key.space(), freed);
+            return RemainingQuota.of(connection, key.space(), freed);
         });
     }
 

@@ -2,7 +2,6 @@ package apidrive.directory.protocols.sync;
 
 import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.FORBIDDEN;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.sql.Connection;
@@ -27,7 +26,7 @@ import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.lookup.PathState;
 import apidrive.directory.files.quota.Ledger;
-import apidrive.directory.files.space.Spaces;
+import apidrive.directory.files.quota.RemainingQuota;
 import apidrive.directory.files.version.Precondition;
 import apidrive.directory.files.version.VersionDraft;
 import apidrive.directory.files.version.WrittenVersion;
@@ -87,7 +86,7 @@ public record SyncUploads(Directory directory, Database database) {
     /** Returns how many bytes a part may have, so that the file fits into the quota. Throws MALFORMED. */
     public long room(Multipart upload, String part, Caller caller) {
         return database.inSnapshot(connection -> {
-            long room = Spaces.roomFor(connection, requireWritable(connection, file(upload), caller));
+            long room = RemainingQuota.forFile(connection, requireWritable(connection, file(upload), caller));
             int number = SyncUploadRows.number(connection, upload, part);
             return room == Long.MAX_VALUE ? room : room - PartRows.sizeOfOthers(connection, upload, number);
         });
@@ -177,7 +176,7 @@ public record SyncUploads(Directory directory, Database database) {
     private static FilePath firstWithRoom(Connection connection, List<FilePath> files, long length, Caller caller)
             throws SQLException {
         for (FilePath file : files) {
-            if (Spaces.roomFor(connection, requireWritable(connection, file, caller)) >= length) {
+            if (RemainingQuota.forFile(connection, requireWritable(connection, file, caller)) >= length) {
                 return file;
             }
         }
@@ -195,7 +194,7 @@ public record SyncUploads(Directory directory, Database database) {
 
     private static UUID id(String name, Caller caller) {
         UUID owner = caller.credential().or(caller::account).orElseThrow();
-        ByteBuffer hash = ByteBuffer.wrap(Digest.of((owner + name).getBytes(UTF_8)).bytes());
+        ByteBuffer hash = ByteBuffer.wrap(Digest.ofText(owner + name).bytes());
         return new UUID(hash.getLong(), hash.getLong());
     }
 

@@ -24,7 +24,7 @@ import apidrive.directory.dumps.Adoption;
 import apidrive.directory.dumps.Dump;
 import apidrive.directory.dumps.DumpRestore;
 import apidrive.directory.files.rows.FileRows;
-import apidrive.directory.files.space.Spaces;
+import apidrive.directory.people.account.SpaceDeletion;
 import apidrive.directory.protocols.multipart.Multipart;
 import apidrive.directory.protocols.multipart.Multiparts;
 import apidrive.directory.protocols.s3.ObjectKey;
@@ -55,7 +55,7 @@ class SharedPinsTest extends RowsOnly {
         move(ADMINISTRATOR, "ada/bucket/", "bob/bucket/");
 
         empty("ada");
-        runner.run(connection -> Spaces.delete(connection, "ada"));
+        runner.run(connection -> SpaceDeletion.delete(connection, "ada"));
 
         assertThat(sizes(bob, "bob/bucket/file")).containsExactly(20L, 1L);
         assertReleasedOnlyAfterEmptying("bob");
@@ -66,7 +66,7 @@ class SharedPinsTest extends RowsOnly {
         move(ADMINISTRATOR, "ada/bucket/", "bob/bucket/");
 
         empty("bob");
-        runner.run(connection -> Spaces.delete(connection, "bob"));
+        runner.run(connection -> SpaceDeletion.delete(connection, "bob"));
 
         trash.restore("ada", items(ada).get(0).number(), ada);
         assertThat(sizes(ada, "ada/bucket/file")).containsExactly(20L, 1L);

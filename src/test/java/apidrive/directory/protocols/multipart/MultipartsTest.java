@@ -33,6 +33,7 @@ import apidrive.directory.files.space.Spaces;
 import apidrive.directory.files.version.Precondition;
 import apidrive.directory.files.version.PrivateContent;
 import apidrive.directory.files.version.VersionDraft;
+import apidrive.directory.people.account.SpaceDeletion;
 import apidrive.directory.protocols.s3.Buckets;
 import apidrive.directory.protocols.s3.ObjectKey;
 import apidrive.object.ContentEncoding;
@@ -267,7 +268,7 @@ public class MultipartsTest {
         delete(KEY.path().parent());
 
         runner.inTransaction(connection -> {
-            Spaces.delete(connection, "ada");
+            SpaceDeletion.delete(connection, "ada");
             return null;
         });
 

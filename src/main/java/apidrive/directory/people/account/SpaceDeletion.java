@@ -1,0 +1,38 @@
+package apidrive.directory.people.account;
+
+import static apidrive.common.problem.Problem.FOLDER_NOT_EMPTY;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.features.store.Stores;
+import apidrive.directory.files.rows.LockedVersions;
+import apidrive.directory.files.space.Spaces;
+import apidrive.directory.protocols.multipart.MultipartRows;
+
+/** Deletes the space of an account or group that goes away, with its unfinished uploads and its stores. */
+public final class SpaceDeletion {
+    private static final String DELETE = """
+            WITH deleted AS (DELETE FROM directory.space WHERE name = ? RETURNING space),
+                 steps AS (DELETE FROM directory.rewind_step WHERE space = (SELECT space FROM deleted))
+            DELETE FROM directory.entry WHERE space = (SELECT space FROM deleted) AND parent IS NULL""";
+
+    private SpaceDeletion() {
+    }
+
+    /**
+     * Deletes a space. Throws OBJECT_LOCKED, and FOLDER_NOT_EMPTY if it contains anything, in the trash or outside.
+     */
+    public static void delete(Connection connection, String name) throws SQLException {
+        Spaces.stopChanges(connection, name);
+        LockedVersions.requireNoneIn(connection, name);
+        if (!Spaces.isEmpty(connection, name)) {
+            throw FOLDER_NOT_EMPTY.because("the space '" + name + "' or its trash still contains files or folders; "
+                    + "delete them first");
+        }
+        MultipartRows.deleteAll(connection, name);
+        Stores.removeAll(connection, name);
+        Sql.run(connection, DELETE, name);
+    }
+}
