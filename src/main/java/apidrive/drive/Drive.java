@@ -5,7 +5,6 @@ import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -31,6 +30,7 @@ import apidrive.directory.protocols.dav.DavCopyOrMove;
 import apidrive.drive.upload.ContentWriter;
 import apidrive.drive.upload.Destination;
 import apidrive.drive.upload.PartJoiner;
+import apidrive.drive.upload.StoredUpload;
 import apidrive.drive.upload.Upload;
 import apidrive.drive.upload.UploadLimit;
 import apidrive.object.ContentKey;
@@ -79,12 +79,40 @@ public final class Drive {
      * DIGEST_MISMATCH; and errors from chunk writes.
      */
     public WrittenVersion write(FilePath path, Upload upload, Precondition condition) throws IOException {
-        return write(file(path, condition), upload);
+        Destination destination = check(path, upload.length(), condition);
+        StoredUpload stored = store(destination, upload);
+        return stored.commit(draft -> commit(path, draft, condition));
     }
 
-    /** Writes to any destination, with the checks and errors of {@link #write(FilePath, Upload, Precondition)}. */
-    public <T> T write(Destination<T> destination, Upload upload) throws IOException {
-        return contents.write(destination, upload);
+    /**
+     * The first step of a write: checks rights, locks, the condition and the quota, if an upload of this length, or
+     * -1, {@linkplain #needsEarlyCheck needs it}.
+     */
+    public Destination check(FilePath path, long length, Precondition condition) {
+        return contents.check(path, length, condition);
+    }
+
+    /** Like {@link #check}, for a file whose name is not known yet: the caller must be allowed to add. */
+    public Destination checkNewFile(FilePath folder, long length) {
+        return check(folder.resolve(UUID.randomUUID().toString()), length, Precondition.NONE);
+    }
+
+    /** Whether a protocol with checks of its own must run them before it {@linkplain #store stores} an upload. */
+    public boolean needsEarlyCheck(String space, long length) {
+        return contents.needsEarlyCheck(space, length);
+    }
+
+    /**
+     * The second step of a write: reads the bytes, and returns when they are durable. Throws TOO_LARGE,
+     * QUOTA_EXCEEDED, RATE_LIMITED, DIGEST_MISMATCH, and errors from chunk writes.
+     */
+    public StoredUpload store(Destination destination, Upload upload) throws IOException {
+        return contents.store(destination, upload);
+    }
+
+    /** The last step of a write: checks everything again, and makes the stored bytes the current version of a file. */
+    public WrittenVersion commit(FilePath path, VersionDraft draft, Precondition condition) {
+        return services.directory().put(path, caller, condition, draft);
     }
 
     /**
@@ -97,30 +125,17 @@ public final class Drive {
     public WrittenVersion writeFromObject(FilePath path, ChunkId root, Optional<ContentKey> key, Upload upload,
             Precondition condition) throws IOException {
         contents.limit().admit().run();
-        return contents.writeFromObject(services.file(path, caller, condition, root), root, key, upload);
+        long room = services.staged().requirePut(path, caller, condition, root);
+        StoredUpload stored = contents.storeObject(contents.destination(path, room), root, key, upload);
+        return stored.commit(draft -> services.staged().put(path, caller, condition, draft, root));
     }
 
     /** Checks rights, conditions, size and quota for a write of {@code length} bytes, and writes nothing. */
     public void requireWritable(FilePath path, long length, Precondition condition) {
-        contents.requireRoom(file(path, condition).room().getAsLong(), length);
+        contents.requireRoom(services.directory().requirePut(path, caller, condition), length);
         if (path.isPublic()) {
             services.owners().room(caller.owner()).require(length);
         }
-    }
-
-    /** The destination of a file whose name is not known yet. The caller must be allowed to add to {@code folder}. */
-    public <T> Destination<T> fileIn(FilePath folder, Function<VersionDraft, T> commit) {
-        return fileAt(folder.resolve(UUID.randomUUID().toString()), commit);
-    }
-
-    /** The destination of a file that {@code commit} adds at this path. */
-    public <T> Destination<T> fileAt(FilePath path, Function<VersionDraft, T> commit) {
-        return new Destination<>(path.space(), file(path, Precondition.NONE).room(), commit);
-    }
-
-    /** Makes the bytes that a {@link Destination} receives the current version of a file in its space. */
-    public WrittenVersion commit(FilePath path, VersionDraft draft, Precondition condition) {
-        return file(path, condition).commit().apply(draft);
     }
 
     /** Changes the date or the executable bit of a file, without a new version. */
@@ -281,10 +296,6 @@ public final class Drive {
     /** Deletes an item of the trash for good. */
     public void deleteFromTrash(String space, long item) {
         services.trash().delete(space, item, caller);
-    }
-
-    private Destination<WrittenVersion> file(FilePath path, Precondition condition) {
-        return services.file(path, caller, condition);
     }
 
     private SpaceTransfer transfer(FilePath from, FilePath to, Precondition condition, boolean isOverwrite) {

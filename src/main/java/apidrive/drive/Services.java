@@ -2,7 +2,6 @@ package apidrive.drive;
 
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.common.gate.Admission;
-import apidrive.common.wire.ChunkId;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.features.owner.StagedObjects;
@@ -14,9 +13,6 @@ import apidrive.directory.files.log.AdministratorReads;
 import apidrive.directory.files.rewind.Rewinds;
 import apidrive.directory.files.trash.Trash;
 import apidrive.directory.files.version.FileVersion;
-import apidrive.directory.files.version.Precondition;
-import apidrive.directory.files.version.WrittenVersion;
-import apidrive.drive.upload.Destination;
 import apidrive.object.owner.AccessCheckJob;
 import apidrive.object.owner.OwnerLimits;
 import apidrive.object.read.ObjectReader;
@@ -30,19 +26,6 @@ public record Services(Directory directory, Listing listing, Trash trash, Replic
         ObjectPinner pinner, ObjectReader reader, PieceReader pieces, StagedObjects staged,
         OwnerLimits owners, AccessCheckJob accessChecks, AdministratorReads reads,
         Activity activity, Rewinds rewinds, InlineUsageJob inline) {
-    Destination<WrittenVersion> file(FilePath path, Caller caller, Precondition condition) {
-        return new Destination<>(path.space(), () -> directory.requirePut(path, caller, condition),
-                () -> directory.requirePut(path, caller, Precondition.NONE),
-                draft -> directory.put(path, caller, condition, draft));
-    }
-
-    /** The destination of a file that is made from the object {@code root}. */
-    Destination<WrittenVersion> file(FilePath path, Caller caller, Precondition condition, ChunkId root) {
-        return new Destination<>(path.space(), () -> staged.requirePut(path, caller, condition, root),
-                () -> directory.requirePut(path, caller, Precondition.NONE),
-                draft -> staged.put(path, caller, condition, draft, root));
-    }
-
     /**
      * Opens the version at this path for a caller, whose request ends with its right. An administrator's read is
      * logged when it asks for bytes, so a HEAD request is none.

@@ -98,9 +98,10 @@ record SpaceTransfer(ContentWriter contents, Caller caller, FilePath from, FileP
         });
         long size = version.object().size();
         try (RangeReader all = services().open(file, version, caller, contents.admission()).openRange(0, size)) {
-            return contents.write(services().file(copy, caller, onCopy),
-                    new Upload(all.stream(), size, version.object().label().withFileName(copy.name()),
-                            version.metadata(), UploadPreconditions.NONE, version.statOfCopy()));
+            Upload upload = new Upload(all.stream(), size, version.object().label().withFileName(copy.name()),
+                    version.metadata(), UploadPreconditions.NONE, version.statOfCopy());
+            return contents.store(contents.check(copy, size, onCopy), upload)
+                    .commit(draft -> services().directory().put(copy, caller, onCopy, draft));
         }
     }
 

@@ -6,7 +6,8 @@
  * with that pin. A crash in between leaves chunks with a pin that the directory does not have; nodes delete them
  * later. The other order could leave files without bytes.
  *
- * <p>A protocol that names its files in its own way passes a {@link apidrive.drive.upload.Destination}. Queries that
- * only one protocol needs stay in the directory: wrapping them here would only add methods that forward a call.
+ * <p>So every write has three steps: check, store, commit. {@link Drive#write} shows them. A protocol that names its
+ * files in its own way takes the same steps, with its own check or commit. Queries that only one protocol needs stay
+ * in the directory: wrapping them here would only add methods that forward a call.
  */
 package apidrive.drive;

@@ -21,7 +21,8 @@ import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.NodeId;
 import apidrive.object.owner.OwnerLimits;
-import apidrive.object.write.ObjectCommitter;
+import apidrive.object.write.NewPin;
+import apidrive.object.write.UncommittedObject;
 
 /** The objects that clients stored without a path: rows of the directory's {@code object_pin}. Thread-safe. */
 public final class ObjectPins implements PinnedObjects {
@@ -69,37 +70,24 @@ public final class ObjectPins implements PinnedObjects {
         this.clock = clock;
     }
 
+    /** Returns a pin for the chunks of a new object. */
+    public NewPin newPin(Owner owner) {
+        return new NewPin(PinId.create(directory.get()), owner, database, clock);
+    }
+
     /**
-     * Returns a committer whose objects stay for {@code lifetime}; if that is empty, until a client deletes them. It
-     * throws QUOTA_EXCEEDED if an object does not fit the limits of {@code owner}.
+     * Records a new object, which stays for {@code lifetime}; if that is empty, until a client deletes it. Throws
+     * QUOTA_EXCEEDED if it does not fit the limits of its owner.
      */
-    public ObjectCommitter<Stored> committer(Optional<Duration> lifetime, Uploader uploader, Owner owner,
+    public Stored commit(UncommittedObject written, Optional<Duration> lifetime, Uploader uploader,
             OwnerLimits limits) {
-        return new ObjectCommitter<>() {
-            @Override
-            public Optional<Uploader> uploader() {
-                return Optional.of(uploader);
-            }
-
-            @Override
-            public UUID newPin() {
-                return PinId.create(directory.get());
-            }
-
-            @Override
-            public Stored commit(StoredObject object, UUID pin) {
-                return database.inTransaction(connection -> {
-                    Stored stored = add(connection, object, pin, uploader, owner, lifetime, clock.instant());
-                    limits.check(connection, owner, 0);
-                    return stored;
-                });
-            }
-
-            @Override
-            public void release(UUID pin, long size) {
-                PendingReleases.add(database, new Deleted(pin, owner.id(), size), clock.instant());
-            }
-        };
+        NewPin pin = written.pin();
+        return written.commit(() -> database.inTransaction(connection -> {
+            Stored stored =
+                    add(connection, written.object(), pin.id(), uploader, pin.owner(), lifetime, clock.instant());
+            limits.check(connection, pin.owner(), 0);
+            return stored;
+        }));
     }
 
     /** Adds an object within the caller's transaction. */

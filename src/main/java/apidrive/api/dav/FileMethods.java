@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
@@ -20,11 +19,12 @@ import apidrive.directory.base.path.FilePath;
 import apidrive.directory.files.change.Directory;
 import apidrive.directory.files.version.FileStat;
 import apidrive.directory.files.version.FileVersion;
-import apidrive.directory.files.version.VersionDraft;
+import apidrive.directory.files.version.Precondition;
 import apidrive.directory.files.version.WrittenVersion;
 import apidrive.directory.protocols.dav.DavCopyOrMove;
 import apidrive.directory.protocols.dav.Resource;
 import apidrive.drive.upload.MediaTypes;
+import apidrive.drive.upload.StoredUpload;
 import apidrive.drive.upload.Upload;
 import apidrive.http.Answer;
 import apidrive.http.UploadRequest;
@@ -77,9 +77,9 @@ record FileMethods(Directory directory, ObjectResponder responder) {
         return sent.modifiedAt().isPresent() ? answer.with(StatProperties.MTIME, "accepted") : answer;
     }
 
-    /** Stores an empty content for the request's path; {@code commit} then adds the file. */
-    void storeEmpty(DavRequest request, Function<VersionDraft, WrittenVersion> commit) throws IOException {
-        request.drive().write(request.drive().fileAt(request.path(), commit),
+    /** Stores an empty content for the request's path. */
+    StoredUpload storeEmpty(DavRequest request) throws IOException {
+        return request.drive().store(request.drive().check(request.path(), 0, Precondition.NONE),
                 new Upload(InputStream.nullInputStream(), 0, label(Label.NONE, request.path()), Map.of()));
     }
 

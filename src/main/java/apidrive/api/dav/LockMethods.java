@@ -49,7 +49,7 @@ record LockMethods(Locks locks, FileMethods files) {
         } else {
             request.tree().requireParent(lock.path());
             request.condition(lock.path()).require(Optional.empty());
-            files.storeEmpty(request, draft -> locks.createWithFile(lock, request.caller(), draft));
+            files.storeEmpty(request).commit(draft -> locks.createWithFile(lock, request.caller(), draft));
         }
         return answer(existing.isPresent() ? 200 : 201, lock, xml, request)
                 .with(DavConstants.HEADER_LOCK_TOKEN, "<" + uri(lock) + ">");

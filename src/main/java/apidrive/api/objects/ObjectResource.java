@@ -9,13 +9,14 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.common.manifest.ManifestWriter;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
@@ -26,6 +27,7 @@ import apidrive.common.wire.Format;
 import apidrive.common.wire.Lifetime;
 import apidrive.directory.base.right.Caller;
 import apidrive.drive.upload.UploadLimit;
+import apidrive.http.AbortedResponseFilter;
 import apidrive.http.RequestScope;
 import apidrive.http.UploadRequest;
 import apidrive.http.auth.AuthHeaders;
@@ -43,7 +45,9 @@ import apidrive.object.owner.OwnerLimits;
 import apidrive.object.owner.Room;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
+import apidrive.object.write.ChunkTerms;
 import apidrive.object.write.ObjectWriter;
+import apidrive.object.write.UncommittedObject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -58,6 +62,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
 
 /** Stores, returns and deletes objects of any size. */
 @Path("/api/drive/object")
@@ -157,12 +162,13 @@ public final class ObjectResource {
         OpenObject object = reader.open(root);
         String name = object.object().label().fileName().orElse(object.object().id().toString());
         URI self = URI.create(base(request));  // comes first, because the client may not reach the other nodes
-        Function<ChunkId, Stream<URI>> servers = id -> Stream.concat(Stream.of(self), chunks.peerUrls(id));
+        StreamingOutput manifest = out -> AbortedResponseFilter.guard(request, "manifest of an object",
+                () -> ManifestWriter.write(name, object.leaves(), id -> retrieveUrls(id, self), out));
         boolean isHead = request.getMethod().equals("HEAD");
         if (!isHead) {
             RequestScope.admission(request).beginTransfer();
         }
-        return Response.ok(isHead ? null : new ManifestExport(name, object, servers, request))
+        return Response.ok(isHead ? null : manifest)
                 .header(HttpHeaders.CONTENT_TYPE, Format.JSON_TYPE).header("X-Content-Type-Options", "nosniff")
                 .header(HttpHeaders.CONTENT_DISPOSITION, Disposition.of(true, Optional.of(name + ".apidrive")))
                 .header(HttpHeaders.CACHE_CONTROL, "no-store").build();
@@ -193,8 +199,10 @@ public final class ObjectResource {
         limit.requireRemaining().accept(ObjectWriter.chunks(Math.max(0, request.length())));
         limits.requireCopies(client.owner(), writeConcern);
         Room room = limits.room(client.owner()).require(request.length());
-        ObjectPins.Stored stored = writer.write(room.limit(body), request.condition(), request.label(), writeConcern,
-                limit.admit(), pins.committer(lifetime, client.uploader(), client.owner(), limits));
+        UncommittedObject written = writer.write(room.limit(body), request.condition(), request.label(),
+                new ChunkTerms(pins.newPin(client.owner()), writeConcern, limit.admit(),
+                        Optional.of(client.uploader())));
+        ObjectPins.Stored stored = pins.commit(written, lifetime, client.uploader(), limits);
         StoredObject object = stored.object();
         return Response.status(Response.Status.CREATED)
                 .entity(ObjectDocument.of(object).with("EndsAt", stored.endsAt().orElse(null)))
@@ -209,6 +217,12 @@ public final class ObjectResource {
         String scheme = ClientAddressResolver.isSecure(addresses, request) ? "https" : request.getScheme();
         return scheme + url.substring(url.indexOf(':'), url.length() - request.getRequestURI().length())
                 + request.getContextPath();
+    }
+
+    /** Returns where a client can retrieve the chunk, best first. */
+    private List<URI> retrieveUrls(ChunkId id, URI self) {
+        return Stream.concat(Stream.of(self), chunks.peerUrls(id)).distinct().limit(ManifestWriter.EXPECTED_URLS)
+                .map(server -> URI.create(server + "/api/drive/retrieve")).toList();
     }
 
     private static String base64(String hex) {

@@ -62,8 +62,8 @@ record MultipartCompletion(S3Storage storage, S3Call call) {
         requireSize(chosen.size());
         Map<String, String> sums = MultipartChecksum.of(chosen.upload().settings(), call.request())
                 .map(sum -> sum.combine(chosen.parts())).orElse(Map.of());
-        return call.drive().parts().join(chosen, chosen.upload().settings().label(), Optional.empty(),
-                list -> storage.multiparts().complete(chosen, call.caller(), list, sums, condition))
+        return call.drive().parts().join(chosen, chosen.upload().settings().label(), Optional.empty())
+                .commit(list -> storage.multiparts().complete(chosen, call.caller(), list, sums, condition))
                 .orElseThrow(() -> BUSY.because("a part was replaced during the completion; try again", RETRY));
     }
 

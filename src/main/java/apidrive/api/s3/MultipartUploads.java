@@ -100,11 +100,12 @@ record MultipartUploads(S3Storage storage, S3Call call) {
         checksum.ifPresent(summed.hasher()::add);
         Supplier<Map<String, String>> sums = checksum.isEmpty() ? sentChecksum : () -> Map.of(algorithm.get(),
                 Base64.getEncoder().encodeToString(summed.hasher().digest(checksum.get().getAlgorithm())));
-        return call.drive().parts().write(new Destination<>(call.space(),
-                () -> storage.multiparts().room(upload, call.caller(), number),
-                () -> storage.multiparts().requireAccess(upload, call.caller()),
-                draft -> storage.multiparts().putPart(upload, call.caller(), number, draft, sums.get())),
-                new Upload(summed, length, Label.NONE, Map.of()));
+        long room = call.drive().needsEarlyCheck(call.space(), length)
+                ? storage.multiparts().room(upload, call.caller(), number) : Long.MAX_VALUE;
+        Destination part =
+                new Destination(call.space(), room, () -> storage.multiparts().requireAccess(upload, call.caller()));
+        return call.drive().parts().store(part, new Upload(summed, length, Label.NONE, Map.of()))
+                .commit(draft -> storage.multiparts().putPart(upload, call.caller(), number, draft, sums.get()));
     }
 
     /** Returns the upload that the request names, with at most {@code limit} parts above a number. */

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 import apidrive.api.s3.convert.LockHeaders;
 import apidrive.api.s3.convert.MultipartChecksum;
@@ -18,6 +17,7 @@ import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.text.UpperCase;
+import apidrive.directory.base.right.Caller;
 import apidrive.directory.features.access.CannedAcl;
 import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.files.version.ObjectLock;
@@ -28,6 +28,7 @@ import apidrive.directory.protocols.s3.Keys;
 import apidrive.directory.protocols.s3.ObjectKey;
 import apidrive.drive.Drive;
 import apidrive.drive.upload.Destination;
+import apidrive.drive.upload.StoredUpload;
 import apidrive.drive.upload.Upload;
 import apidrive.http.Answer;
 import apidrive.http.RequestScope;
@@ -36,17 +37,35 @@ import apidrive.object.read.RangeReader;
 
 /** Answers PutObject and CopyObject. */
 record ObjectWrites(S3Storage storage, S3Call call) {
+    /** Checks, stores the bytes, and commits. */
     Answer put() throws IOException {
         S3Request request = call.request();
         Map<String, String> tags = Tagging.ofHeader(request);
         Upload upload = new Upload(request.body(), request.body().length().orElse(-1), ObjectHeaders.label(request),
                 ObjectHeaders.metadata(request));
         CannedAcl acl = Acls.ofHeader(request);
-        KeyVersion written = store(upload, () -> new KeyAttributes(tags, request.body().checksum(), acl));
+        Precondition condition = S3Conditions.ofWrite(request);
+        ObjectLock lock = LockHeaders.read(request);
+
+        Destination destination = check(upload, lock, condition);
+        StoredUpload stored = call.drive().store(destination, upload);
+        KeyVersion written = stored.commit(draft -> storage.keys().put(call.key(), call.caller(), draft.withLock(lock),
+                new KeyAttributes(tags, request.body().checksum(), acl), condition));
+
         Answer answer = Answer.of(SC_OK).with("ETag", ObjectHeaders.entityTag(written.file()));
         new ExpiryHeaders(storage, call).add(answer, written);
         return ObjectHeaders.withChecksum(ObjectHeaders.withNewVersion(answer, written.id()),
                 written.attributes().checksum());
+    }
+
+    /** Refuses an upload before its bytes are read, unless it is so small that the commit alone should decide. */
+    private Destination check(Upload upload, ObjectLock lock, Precondition condition) {
+        ObjectKey key = call.key();
+        Caller caller = call.caller();
+        long room = call.drive().needsEarlyCheck(key.space(), upload.length())
+                ? storage.keys().requirePut(key, caller, lock, condition) : Long.MAX_VALUE;
+        return new Destination(key.space(), room,
+                () -> storage.keys().requirePut(key, caller, lock, Precondition.NONE));
     }
 
     Answer copy() throws IOException {
@@ -104,8 +123,11 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         try (InputStream bytes = open(source, copy.source(), from)) {
             Upload upload = new Upload(bytes, source.size(), copy.label().orElse(ObjectHeaders.label(source)),
                     copy.metadata().or(() -> source.file().map(FileVersion::metadata)).orElse(Map.of()));
-            return Optional.of(new Keys.Copied(source, store(upload, () ->
-                    new KeyAttributes(copy.tags().orElse(Map.of()), Map.of(), copy.acl()))));
+            Precondition condition = S3Conditions.ofWrite(call.request());
+            KeyAttributes attributes = new KeyAttributes(copy.tags().orElse(Map.of()), Map.of(), copy.acl());
+            StoredUpload stored = call.drive().store(check(upload, copy.lock(), condition), upload);
+            return Optional.of(new Keys.Copied(source, stored.commit(draft -> storage.keys()
+                    .put(call.key(), call.caller(), draft.withLock(copy.lock()), attributes, condition))));
         }
     }
 
@@ -119,17 +141,5 @@ record ObjectWrites(S3Storage storage, S3Call call) {
             call.slow().keepAlive(() -> ObjectHeaders.withEncryption(Answer.of(SC_OK)));
             return bytes.next();
         });
-    }
-
-    /** Gets the attributes after the bytes, because the checksum may be in a trailer. */
-    private KeyVersion store(Upload upload, Supplier<KeyAttributes> attributes) throws IOException {
-        ObjectKey key = call.key();
-        Precondition condition = S3Conditions.ofWrite(call.request());
-        ObjectLock lock = LockHeaders.read(call.request());
-        return call.drive().write(new Destination<>(key.space(),
-                () -> storage.keys().requirePut(key, call.caller(), lock, condition),
-                () -> storage.keys().requirePut(key, call.caller(), lock, Precondition.NONE),
-                draft -> storage.keys().put(key, call.caller(), draft.withLock(lock), attributes.get(), condition)),
-                upload);
     }
 }

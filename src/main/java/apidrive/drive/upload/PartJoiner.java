@@ -5,9 +5,7 @@ import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
-import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
@@ -24,7 +22,8 @@ import apidrive.object.ObjectHasher;
 import apidrive.object.PartList;
 import apidrive.object.read.MovedObjects;
 import apidrive.object.read.RangeReader;
-import apidrive.object.write.ObjectCommitter;
+import apidrive.object.write.ChunkTerms;
+import apidrive.object.write.UncommittedObject;
 import apidrive.object.write.UploadPreconditions;
 
 /** Makes one content from stored parts, without reading or storing their bytes again. */
@@ -38,8 +37,8 @@ public final class PartJoiner {
     }
 
     /** Stores a part, with the checks and errors of any upload. A part is never inline, however small it is. */
-    public <T> T write(Destination<T> part, Upload upload) throws IOException {
-        return contents.write(part, upload, false);
+    public StoredUpload store(Destination part, Upload upload) throws IOException {
+        return contents.store(part, upload, false);
     }
 
     /** Starts reading the bytes of the parts. Checks no rights. The caller must close the result. */
@@ -48,27 +47,24 @@ public final class PartJoiner {
     }
 
     /**
-     * Stores the list of the parts; {@code commit} then runs the transaction that adds the file. Throws TOO_LARGE.
+     * Stores the list of the parts, whose commit adds the file. Throws TOO_LARGE.
      *
      * @param sha1 that of all bytes, if the caller has {@linkplain #read read} them
      */
-    public <T> T join(Multiparts.WithParts chosen, Label label, Optional<byte[]> sha1,
-            Function<VersionDraft, T> commit) throws IOException {
+    public StoredUpload join(Multiparts.WithParts chosen, Label label, Optional<byte[]> sha1) throws IOException {
         Multipart upload = chosen.upload();
         services.writer().requireAllowed(chosen.size(), UploadPreconditions.NONE);
         services.owners().requireCopies(contents.caller().owner(), contents.writeConcern());
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), ContentEncoding.Layout.PART_LIST);
-        String tag = Multipart.entityTag(chosen.parts().stream().map(Multipart.Part::md5).toList());
-        PrivateContent content = new PrivateContent(encoding, tag);
-        ObjectCommitter<T> committer = new DirectoryCommitter<>(services.directory(), contents.caller(),
-                Optional.empty(), (stored, pin) -> {
-            StoredObject file = new StoredObject(stored.root(), chosen.size(), digests(chosen).withSha1(sha1), label);
-            return commit.apply(new VersionDraft(pin, file, Optional.of(content), upload.settings().metadata()));
-        });
-        WriteConcern writeConcern = contents.writeConcern(services.directory().settings(upload.key().space()));
+        ChunkTerms terms = contents.privateTerms(services.directory().settings(upload.key().space()));
         HashingStream list = HashingStream.of(new ByteArrayInputStream(PartList.encode(objects(chosen))));
-        return services.writer().writeEncrypted(list, ObjectHasher.ofPrivate(list.hasher()), encoding,
-                UploadPreconditions.NONE, Label.NONE, writeConcern, contents.limit().admit(), committer);
+        String tag = Multipart.entityTag(chosen.parts().stream().map(Multipart.Part::md5).toList());
+        UncommittedObject chunks = services.writer().writeEncrypted(list, ObjectHasher.ofPrivate(list.hasher()),
+                encoding, UploadPreconditions.NONE, Label.NONE, terms);
+        StoredObject file =
+                new StoredObject(chunks.object().root(), chosen.size(), digests(chosen).withSha1(sha1), label);
+        return new StoredUpload(new VersionDraft(chunks.pin().id(), file,
+                Optional.of(new PrivateContent(encoding, tag)), upload.settings().metadata()), Optional.of(chunks));
     }
 
     private static ObjectDigests digests(Multiparts.WithParts chosen) {

@@ -85,11 +85,11 @@ public final class DtfcFiles {
      * tombstone prevents this, and whatever {@link Drive#write} throws.
      */
     DtfcFile put(Drive drive, Upload upload) throws IOException {
-        WrittenVersion written = drive.write(Destination.inPublic(SPACE, draft -> {
+        WrittenVersion written = drive.store(Destination.inPublic(SPACE), upload).commit(draft -> {
             String sha512 = draft.object().digests().sha512().orElseThrow();
             requireStorable(sha512);
             return drive.commit(path(sha512), draft, Precondition.NONE);
-        }), upload);
+        });
         FileVersion version = written.version();
         DtfcFile content = new DtfcFile(upload.metadata().get(FILE_NAME), version.object(), version.storedAt());
         tombstones.recordStore(content.sha512(), content.fileName(), drive.caller().owner());

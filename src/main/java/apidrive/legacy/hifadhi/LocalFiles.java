@@ -82,9 +82,9 @@ record LocalFiles(Drives drives, HifadhiSpace space, String ownName) {
             Map<String, String> metadata, Supplier<HifadhiSpace.Target> target) throws IOException {
         space.create();
         Drive drive = drives.of(request.owner(), request.http());
-        Destination<WrittenVersion> file = drive.fileIn(FilePath.parse(HifadhiSpace.NAME, ""),
-                draft -> space.put(target.get(), draft, drive.caller()));
-        return drive.write(file, new Upload(bytes, -1, Label.NONE, metadata, condition));
+        Destination file = drive.checkNewFile(FilePath.parse(HifadhiSpace.NAME, ""), -1);
+        return drive.store(file, new Upload(bytes, -1, Label.NONE, metadata, condition))
+                .commit(draft -> space.put(target.get(), draft, drive.caller()));
     }
 
     /** Deletes a file; returns false if there is none. */

@@ -74,11 +74,11 @@ public final class Blobs {
         Upload upload = new Upload(new LazyBody(request), request.getContentLengthLong(),
                 UploadRequest.withHeaders(Metadata.label(metadata), request), metadata, condition);
         Drive drive = drive(request);
-        WrittenVersion written = drive.write(Destination.inPublic(SPACE, draft -> {
+        WrittenVersion written = drive.store(Destination.inPublic(SPACE), upload).commit(draft -> {
             FilePath path = path(id.or(draft.object().digests()::sha1).orElseThrow());
             return metadata.isEmpty() ? commitKeepingMetadata(path, request, draft, draft)
                     : drive.commit(path, draft, ObjectResponder.precondition(request));
-        }), upload);
+        });
         StoredObject object = written.version().object();
         return new Stored(id.or(object.digests()::sha1).orElseThrow(), object.size());
     }

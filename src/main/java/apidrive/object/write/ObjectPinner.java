@@ -34,33 +34,31 @@ public final class ObjectPinner {
     }
 
     /**
-     * Pins all chunks of the object, and has {@code committer} record it. Throws OBJECT_NOT_FOUND if a chunk is
-     * missing, CHUNK_UNAVAILABLE if that is not certain, TOO_LARGE, and what {@code committer} throws.
+     * Pins all chunks of the object. Throws OBJECT_NOT_FOUND if a chunk is missing, CHUNK_UNAVAILABLE if that is not
+     * certain, and TOO_LARGE.
      */
-    public <T> T pinAndCommit(OpenObject object, Label label, ObjectCommitter<T> committer) {
-        if (object.object().size() > maxBytes) {
+    public UncommittedObject pin(OpenObject object, Label label, NewPin pin) {
+        StoredObject found = object.object();
+        if (found.size() > maxBytes) {
             throw TOO_LARGE.because("an object may have at most " + Formats.bytes(maxBytes) + " here");
         }
-        UUID pin = committer.newPin();
-        boolean isCommitting = false;
         try {
-            Set<ChunkId> page = new HashSet<>(Set.of(object.object().id()));
+            Set<ChunkId> page = new HashSet<>(Set.of(found.id()));
             Iterator<TreeWalk.Leaf> leaves = object.leaves(0, node -> page.add(ChunkId.of(node)));
             while (leaves.hasNext()) {
                 page.add(ChunkId.of(leaves.next().digest()));
                 if (page.size() >= PAGE) {
-                    pin(page, pin);
+                    pin(page, pin.id());
                     page.clear();
                 }
             }
-            pin(page, pin);
-            isCommitting = true;
-            StoredObject found = object.object();
-            return committer.commit(new StoredObject(found.root(), found.size(), found.digests(), label), pin);
+            pin(page, pin.id());
         } catch (RuntimeException | Error e) {
-            committer.releaseAfter(e, pin, object.object().size(), isCommitting);  // it may be the only pin by now
+            pin.releaseAfter(e, found.size());  // it may be the only pin by now
             throw e;
         }
+        return new UncommittedObject(new StoredObject(found.root(), found.size(), found.digests(), label), pin,
+                found.size());
     }
 
     private void pin(Collection<ChunkId> page, UUID pin) {

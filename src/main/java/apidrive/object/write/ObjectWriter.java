@@ -8,13 +8,11 @@ import static apidrive.common.problem.Problem.TOO_LARGE;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 import apidrive.chunk.Slots;
 import apidrive.cluster.replication.ReplicatedChunks;
-import apidrive.cluster.replication.write.WriteConcern;
 import apidrive.common.text.Formats;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
@@ -49,33 +47,29 @@ public final class ObjectWriter {
     }
 
     /**
-     * Stores all bytes of {@code in}, and returns when {@code committer} has recorded the object durably. After a
-     * refusal the chunks are deleted. Throws TOO_LARGE, DIGEST_MISMATCH or PRECONDITION_FAILED, and propagates errors
-     * from chunk writes, {@code committer} and {@code admission}.
-     *
-     * @param admission runs before each chunk
+     * Stores all bytes of {@code in}, and returns when they are durable. After a failure the chunks are deleted.
+     * Throws TOO_LARGE, DIGEST_MISMATCH or PRECONDITION_FAILED, and errors from chunk writes and the admission.
      */
-    public <T> T write(InputStream in, UploadPreconditions condition, Label label, WriteConcern writeConcern,
-            Runnable admission, ObjectCommitter<T> committer) throws IOException {
+    public UncommittedObject write(InputStream in, UploadPreconditions condition, Label label, ChunkTerms terms)
+            throws IOException {
         ObjectHasher hasher = new ObjectHasher();
-        return write(in, hasher::update, writeConcern, admission, committer,
+        return write(in, hasher::update, terms,
                 chunker -> chunker.finish(label, () -> require(hasher.digests(), condition)));
     }
 
     /**
-     * Encrypts all bytes of {@code in}, and stores them like {@link #write}. Only {@code committer} gets the label and
-     * the hashes of the plain bytes.
+     * Encrypts all bytes of {@code in}, and stores them like {@link #write}. Only the result has the label and the
+     * hashes of the plain bytes.
      *
      * @param plain hashes the bytes while they are read from {@code in}
      */
-    public <T> T writeEncrypted(InputStream in, ObjectHasher plain, ContentEncoding encoding,
-            UploadPreconditions condition, Label label, WriteConcern writeConcern, Runnable admission,
-            ObjectCommitter<T> committer) throws IOException {
+    public UncommittedObject writeEncrypted(InputStream in, ObjectHasher plain, ContentEncoding encoding,
+            UploadPreconditions condition, Label label, ChunkTerms terms) throws IOException {
         InputStream bytes = !encoding.isCompressed() ? in : BlockCompression.compress(BlockStream.map(in, data -> {
             requireAllowed(plain.bytes(), UploadPreconditions.NONE);  // the stored bytes may be far fewer
             return data;
         }));
-        return write(encoding.key().encrypt(bytes, 0), leaf -> { }, writeConcern, admission, committer, chunker -> {
+        return write(encoding.key().encrypt(bytes, 0), leaf -> { }, terms, chunker -> {
             ObjectDigests digests = require(plain.digests(), condition);
             StoredObject stored = chunker.finish(Label.NONE, () -> ObjectDigests.NONE);
             return new StoredObject(stored.root(), plain.bytes(), digests, label);
@@ -98,12 +92,11 @@ public final class ObjectWriter {
         }
     }
 
-    private <T> T write(InputStream in, Consumer<byte[]> leaves, WriteConcern writeConcern, Runnable admission,
-            ObjectCommitter<T> committer, Function<ObjectChunker, StoredObject> finish) throws IOException {
-        UUID pin = committer.newPin();
-        ChunkUploader uploader = new ChunkUploader(chunks, writeConcern, admission, pin, committer.uploader());
+    private UncommittedObject write(InputStream in, Consumer<byte[]> leaves, ChunkTerms terms,
+            Function<ObjectChunker, StoredObject> finish) throws IOException {
+        ChunkUploader uploader =
+                new ChunkUploader(chunks, terms.writeConcern(), terms.admission(), terms.pin().id(), terms.uploader());
         long start = System.nanoTime();
-        boolean isCommitting = false;
         try {
             ObjectChunker chunker = new ObjectChunker(uploader, leaves, ObjectChunker.State.EMPTY);
             chunker.readFrom(in, maxBytes);
@@ -114,12 +107,11 @@ public final class ObjectWriter {
             if (System.nanoTime() - start > MAX_DURATION.toNanos()) {
                 throw TOO_LARGE.because("an upload may take at most " + MAX_DURATION.toDays() + " days per request");
             }
-            isCommitting = true;
-            return committer.commit(object, pin);
+            return new UncommittedObject(object, terms.pin(), uploader.sent() * Chunk.MAX_BYTES);
         } catch (IOException | RuntimeException | Error e) {
             uploader.abandon();  // otherwise the pin would be released before all chunks have it
             if (uploader.sent() > 0) {  // a release is remembered for months
-                committer.releaseAfter(e, pin, uploader.sent() * Chunk.MAX_BYTES, isCommitting);
+                terms.pin().releaseAfter(e, uploader.sent() * Chunk.MAX_BYTES);
             }
             throw e;
         }

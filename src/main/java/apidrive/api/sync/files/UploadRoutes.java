@@ -41,6 +41,7 @@ import apidrive.directory.protocols.sync.Mount;
 import apidrive.directory.protocols.sync.NamedPart;
 import apidrive.directory.protocols.sync.PersonalTree;
 import apidrive.directory.protocols.sync.SyncUploads;
+import apidrive.drive.Drive;
 import apidrive.drive.upload.Destination;
 import apidrive.drive.upload.PartJoiner;
 import apidrive.drive.upload.Upload;
@@ -112,10 +113,12 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
         }
         UploadRequest.requireUnencoded(request.http());
         PutBody body = PutBody.of(request.http());
-        Destination<Multipart.Part> destination = new Destination<>(upload.key().space(),
-                () -> uploads.room(upload, part, caller), bytes -> uploads.putPart(upload, part, bytes, caller));
-        drives.of(caller, request.http()).parts().write(destination,
-                new Upload(body, body.length(), Label.NONE, Map.of()));
+        Drive drive = drives.of(caller, request.http());
+        String space = upload.key().space();
+        long room = drive.needsEarlyCheck(space, body.length()) ? uploads.room(upload, part, caller) : Long.MAX_VALUE;
+        Destination destination = new Destination(space, room, () -> uploads.room(upload, part, caller));
+        drive.parts().store(destination, new Upload(body, body.length(), Label.NONE, Map.of()))
+                .commit(bytes -> uploads.putPart(upload, part, bytes, caller));
         return Answer.of(201);
     }
 
@@ -184,8 +187,8 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
             Optional<byte[]> sha1 = verify(request, sent, file.drive().parts());
             Multiparts.WithParts chosen =
                     new Multiparts.WithParts(uploads.moveTo(file.path(), upload, caller), sent.parts());
-            return file.drive().parts().join(chosen, label, sha1,
-                    list -> uploads.complete(chosen, file.path(), list.withDefaults(stat), condition, caller));
+            return file.drive().parts().join(chosen, label, sha1)
+                    .commit(list -> uploads.complete(chosen, file.path(), list.withDefaults(stat), condition, caller));
         });
     }
 

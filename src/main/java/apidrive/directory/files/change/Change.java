@@ -41,8 +41,7 @@ import apidrive.directory.files.version.VersionDraft;
  * What one caller changes in a transaction. {@link Directory#change} has locked the space, so no other transaction
  * moves a folder there, or deletes one with anything in it, before this one ends.
  *
- * <p>A change that has the transaction to itself writes its rows at once. In a {@linkplain SharedTransactions shared
- * one}, they are pending until all changes have run, and the change ends if it asks for the {@link #connection}.
+ * <p>Its {@link RowWriter} decides when its rows are written; the {@link #connection} always sees them.
  */
 public final class Change {
     /** What a change does. It runs again from the start if its transaction is retried. */
@@ -51,38 +50,25 @@ public final class Change {
         T on(Change change) throws SQLException;
     }
 
-    /** Ends a change in a shared transaction, which then runs again alone. */
-    static final class NeedsOwnTransaction extends RuntimeException {
-        private NeedsOwnTransaction() {
-            super(null, null, false, false);
-        }
-    }
-
-    private final Optional<Connection> own;
+    private final RowWriter rows;
     private final boolean isExclusive;
     private final Caller caller;
-    private final ChangeTime time;
     private final EncryptionRule encryption;
     private final Map<FilePath, LockedPath> lockedEarly = new HashMap<>();
-    private final List<PendingRows> pending = new ArrayList<>();
     private long addedBytes;
 
-    /**
-     * @param own    the connection; empty in a shared transaction
-     * @param locked the paths that the transaction has locked for this change
-     */
-    Change(Optional<Connection> own, boolean isExclusive, Caller caller, ChangeTime time, EncryptionRule encryption,
-            List<LockedPath> locked) {
-        this.own = own;
+    /** {@code locked} are the paths that the transaction has locked for this change. */
+    Change(RowWriter rows, boolean isExclusive, Caller caller, EncryptionRule encryption, List<LockedPath> locked) {
+        this.rows = rows;
         this.isExclusive = isExclusive;
         this.caller = caller;
-        this.time = time;
         this.encryption = encryption;
         locked.forEach(path -> lockedEarly.put(path.path(), path));
     }
 
-    public Connection connection() {
-        return own.orElseThrow(NeedsOwnTransaction::new);
+    /** Returns the connection. A change that never asks for it can share its statements with other changes. */
+    public Connection connection() throws SQLException {
+        return rows.connection();
     }
 
     public Caller caller() {
@@ -90,7 +76,7 @@ public final class Change {
     }
 
     public Instant now() {
-        return time.now();
+        return rows.time().now();
     }
 
     /** If true, the transaction has the exclusive lock of the space, and needs no other lock against changes. */
@@ -103,17 +89,8 @@ public final class Change {
         return addedBytes;
     }
 
-    /** The rows that a shared transaction has yet to write. */
-    List<PendingRows> pending() {
-        return pending;
-    }
-
     void write(PendingRows more) throws SQLException {
-        if (own.isPresent()) {
-            more.write(own.get(), time);
-        } else {
-            pending.add(more);
-        }
+        rows.write(more);
     }
 
     /**
@@ -136,7 +113,7 @@ public final class Change {
     }
 
     public Instant releaseAt() {
-        return time.releaseAt();
+        return rows.time().releaseAt();
     }
 
     /** Adds the content of a file that the caller is about to write. Throws FORBIDDEN if it can write none there. */

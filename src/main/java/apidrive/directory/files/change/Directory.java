@@ -13,7 +13,6 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PinId;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -41,6 +40,7 @@ import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.files.version.Precondition;
 import apidrive.directory.files.version.VersionDraft;
 import apidrive.directory.files.version.WrittenVersion;
+import apidrive.object.write.NewPin;
 
 /**
  * Changes files and folders. Each method is one transaction, which checks the caller's rights and the precondition,
@@ -89,14 +89,14 @@ public final class Directory {
         return new DirectoryRoom(diskRoom.getAsLong());
     }
 
-    /** Returns a pin for the chunks of a new file. */
+    /** Returns the id of a new content, which is also the pin of its chunks. */
     public UUID newPin() {
         return PinId.create(id.get());
     }
 
-    /** Releases the pin of a failed upload, which has stored about {@code size} bytes, unless a file has that pin. */
-    public void release(UUID pin, Caller caller, long size) {
-        PendingReleases.add(database, new PendingReleases.Deleted(pin, caller.owner().id(), size), clock.instant());
+    /** Returns a pin for the chunks of a new file of this caller. */
+    public NewPin newPin(Caller caller) {
+        return new NewPin(newPin(), caller.owner(), database, clock);
     }
 
     /**

@@ -95,6 +95,7 @@ public final class FolderRows {
         }
     }
 
+    /** Returns the length of a path in UTF-8. */
     public static int bytes(FilePath path) {
         return path.toString().getBytes(StandardCharsets.UTF_8).length;
     }

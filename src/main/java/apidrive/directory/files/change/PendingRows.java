@@ -89,7 +89,7 @@ final class PendingRows {
         return this;
     }
 
-    /** Returns the rows of both. */
+    /** Adds the rows of another change in the same space. */
     PendingRows addAll(PendingRows other) {
         contents.addAll(other.contents);
         entries.addAll(other.entries);

@@ -29,12 +29,12 @@ import org.slf4j.LoggerFactory;
  * a transaction: one whose changes are slow, or who has used up its connections, would delay the others. Thread-safe.
  *
  * <p>A transaction looks up and locks the paths of all its changes at once. Each change then runs the usual rules,
- * but only decides: its rows are {@linkplain PendingRows pending}. So a change that is refused leaves nothing to roll
- * back. A few statements write the rows of all the others.
+ * while a {@link RowWriter} collects its rows. So a change that is refused leaves nothing to roll back, and a few
+ * statements write the rows of all the others.
  *
- * <p>A change must run again in a transaction of its own if it needs a statement of its own, if an earlier change of
- * the transaction concerns the same name, or if the transaction fails, as it does at a quota or a lock. So each change
- * gets the result that it would get alone.
+ * <p>A change runs afterwards in a transaction of its own if an earlier one may have changed what was looked up for
+ * it: one of the same name, or one that ran its own statements. All do so if the transaction fails, as it does at a
+ * quota or a lock. So each change gets the result that it would get alone.
  */
 final class SharedTransactions {
     private static final Logger LOG = LoggerFactory.getLogger(SharedTransactions.class);
@@ -60,17 +60,20 @@ final class SharedTransactions {
             return outcome;
         }
 
-        /** Returns whether the rows of the change are to be written. */
-        private boolean decide(Change change) throws SQLException {
+        /** Runs the change, and returns whether it was accepted. If it was refused, its rows are discarded. */
+        private boolean run(Change change, RowWriter rows) throws SQLException {
+            int before = rows.mark();
             try {
                 T result = work.on(change);
                 change.require(action);
                 outcome = Optional.of(() -> result);
                 return true;
-            } catch (Change.NeedsOwnTransaction e) {
-                return false;
-            } catch (RuntimeException e) {
-                fail(e);
+            } catch (RuntimeException refusal) {
+                if (!rows.isCollecting()) {
+                    throw refusal;  // only a rollback undoes its statements
+                }
+                rows.discardSince(before);
+                fail(refusal);
                 return false;
             }
         }
@@ -134,17 +137,16 @@ final class SharedTransactions {
         ChangeTime time = ChangeTime.start(clock, restoreWindow);
         List<Request> requests = batch.stream().flatMap(queued -> queued.requests.stream()).toList();
         Map<Request, LockedPath> paths = LockedPath.lock(connection, requests, time.now());
-        List<Change> accepted = decide(batch, paths, time);
-        PendingRows rows = new PendingRows(paths.values().iterator().next().found().space());
-        accepted.forEach(change -> change.pending().forEach(rows::addAll));
-        rows.write(connection, time);
+        RowWriter rows = RowWriter.collecting(connection, time);
+        List<Change> accepted = runAll(batch, paths, rows);
+        rows.flush();
         if (!accepted.isEmpty()) {
             Ledger.charge(connection, space, accepted.stream().map(Change::addedBytes).toList());
         }
         return null;
     }
 
-    private List<Change> decide(List<Queued<?>> batch, Map<Request, LockedPath> paths, ChangeTime time)
+    private static List<Change> runAll(List<Queued<?>> batch, Map<Request, LockedPath> paths, RowWriter rows)
             throws SQLException {
         List<Change> accepted = new ArrayList<>();
         Set<FilePath> claimed = new HashSet<>();
@@ -152,9 +154,9 @@ final class SharedTransactions {
             queued.outcome = Optional.empty();
             List<LockedPath> own = queued.requests.stream().map(paths::get).toList();
             List<FilePath> claims = own.stream().map(LockedPath::claim).toList();
-            Change change = new Change(Optional.empty(), false, queued.requests.get(0).caller(), time,
-                    own.get(0).encryption(), own);
-            if (claims.stream().noneMatch(claimed::contains) && queued.decide(change)) {
+            Change change = new Change(rows, false, queued.requests.get(0).caller(), own.get(0).encryption(), own);
+            boolean isLookupCurrent = rows.isCollecting() && claims.stream().noneMatch(claimed::contains);
+            if (isLookupCurrent && queued.run(change, rows)) {
                 claimed.addAll(claims);
                 accepted.add(change);
             }

@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
@@ -182,14 +181,14 @@ public final class Transactions {
 
     private Change begin(Connection connection, boolean isExclusive, FilePath path, Caller caller,
             ChangeTime time) throws SQLException {
-        return new Change(Optional.of(connection), isExclusive, caller, time,
+        return new Change(RowWriter.immediate(connection, time), isExclusive, caller,
                 EncryptionRule.check(connection, path, caller), List.of());
     }
 
     private Change begin(Connection connection, boolean isExclusive, List<Request> early, ChangeTime time)
             throws SQLException {
         List<LockedPath> locked = List.copyOf(LockedPath.lock(connection, early, time.now()).values());
-        return new Change(Optional.of(connection), isExclusive, early.get(0).caller(), time,
+        return new Change(RowWriter.immediate(connection, time), isExclusive, early.get(0).caller(),
                 locked.get(0).encryption(), locked);
     }
 

@@ -72,7 +72,7 @@ final class Batch {
     private final int space;
     private final BatchRows rows;
 
-    private Batch(Change change, Found top) {
+    private Batch(Change change, Found top) throws SQLException {
         this.connection = change.connection();
         this.space = top.space();
         this.rows = new BatchRows(change, top);

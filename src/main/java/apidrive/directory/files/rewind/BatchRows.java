@@ -132,7 +132,7 @@ final class BatchRows {
     private final Connection connection;
     private final Found top;
 
-    BatchRows(Change change, Found top) {
+    BatchRows(Change change, Found top) throws SQLException {
         this.change = change;
         this.connection = change.connection();
         this.top = top;

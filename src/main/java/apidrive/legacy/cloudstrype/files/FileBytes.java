@@ -10,11 +10,9 @@ import apidrive.common.wire.Digest;
 import apidrive.common.wire.Disposition;
 import apidrive.common.wire.HashingStream;
 import apidrive.directory.base.path.FilePath;
-import apidrive.directory.files.version.WrittenVersion;
 import apidrive.directory.protocols.legacy.EntryDetails;
 import apidrive.drive.Drive;
 import apidrive.drive.OpenFile;
-import apidrive.drive.upload.Destination;
 import apidrive.drive.upload.Upload;
 import apidrive.http.Answer;
 import apidrive.http.UploadRequest;
@@ -40,9 +38,9 @@ record FileBytes(FilesParts parts) {
         Drive drive = drive(call, body);
         FilePath top = FilePath.parse(space, "");
         FilePath folder = drive.caller().limit().path().filter(top::contains).orElse(top);
-        Destination<WrittenVersion> file = drive.fileIn(folder,
-                draft -> drive.commit(path.get(), draft, current -> body.checkFields()));
-        drive.write(file, content(call, body, body.fileName().orElse("")));
+        Upload upload = content(call, body, body.fileName().orElse(""));
+        drive.store(drive.checkNewFile(folder, upload.length()), upload)
+                .commit(draft -> drive.commit(path.get(), draft, current -> body.checkFields()));
         return parts.catalog().get(path.get(), call.caller());
     }
 

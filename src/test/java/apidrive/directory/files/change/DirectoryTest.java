@@ -415,7 +415,7 @@ class DirectoryTest {
     }
 
     private Change changeOn(Connection writer) {
-        return new Change(Optional.of(writer), false, CALLER, ChangeTime.start(() -> NOON, Duration.ZERO),
+        return new Change(RowWriter.immediate(writer, ChangeTime.start(() -> NOON, Duration.ZERO)), false, CALLER,
                 EncryptionRule.of(null), List.of());
     }
 

@@ -76,6 +76,34 @@ class SharedTransactionsTest extends RowsOnly {
     }
 
     @Test
+    void a_change_with_its_own_statements_sees_earlier_rows_and_ends_the_sharing() {
+        Queued<WrittenVersion> before = write(ada, "before", 1, NONE);
+        Queued<List<String>> reader = writeAnd("own", change -> files(change.connection()));
+        Queued<WrittenVersion> after = write(ada, "after", 1, NONE);
+
+        commit(before, reader, after);
+
+        assertThat(result(before).isNew()).isTrue();
+        assertThat(result(reader)).containsOnly("before", "own");
+        assertThat(after.outcome()).isEmpty();
+        assertThat(database.texts(FILES)).containsOnly("before", "own");
+        database.assertExactLedger();
+    }
+
+    @Test
+    void a_refusal_after_own_statements_rolls_back_and_all_run_alone() {
+        Queued<WrittenVersion> before = write(ada, "before", 1, NONE);
+        Queued<Void> refused = writeAnd("refused", change -> {
+            throw FORBIDDEN.because("there are " + files(change.connection()));
+        });
+
+        commit(before, refused);
+
+        assertThat(List.of(before, refused)).allMatch(change -> change.outcome().isEmpty());
+        assertThat(database.texts(FILES)).isEmpty();
+    }
+
+    @Test
     void all_changes_run_alone_if_they_exceed_the_quota_together() {
         Queued<WrittenVersion> small = write(ada, "small", 1, NONE);
         Queued<WrittenVersion> large = write(ada, "large", 1_000, NONE);
@@ -170,6 +198,18 @@ class SharedTransactionsTest extends RowsOnly {
         FilePath file = path("ada/" + name);
         return new Queued<>(Action.WRITE, List.of(new PathLookup.Request(file, caller)),
                 change -> Directory.put(change, file, condition, draft));
+    }
+
+    private <T> Queued<T> writeAnd(String name, Change.Work<T> next) {
+        FilePath file = path("ada/" + name);
+        return new Queued<>(Action.WRITE, List.of(new PathLookup.Request(file, ada)), change -> {
+            Directory.put(change, file, NONE, draft(1, Optional.empty()));
+            return next.on(change);
+        });
+    }
+
+    private static List<String> files(Connection connection) throws SQLException {
+        return Sql.rows(connection, FILES, row -> row.getString(1));
     }
 
     private void commit(Queued<?>... changes) {
