@@ -41,7 +41,6 @@
     <jetty.plugin.version>12.1.8</jetty.plugin.version>
     <commonmark.version>0.33.0</commonmark.version>
     <jackson.version>2.22.4</jackson.version>
-    <jackrabbit.version>2.22.5</jackrabbit.version>
     <slf4j.version>2.0.20</slf4j.version>
     <tika.version>3.3.3</tika.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
@@ -340,20 +339,6 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
       <version>${slf4j.version}</version>
-    </dependency>
-
-    <!-- WebDAV. This JAR needs javax.servlet: the WAR gets its transformed classes instead, and the SBOM this entry -->
-    <dependency>
-      <groupId>org.apache.jackrabbit</groupId>
-      <artifactId>jackrabbit-webdav</artifactId>
-      <version>${jackrabbit.version}</version>
-      <scope>runtime</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
 
     <!-- Renders the documentation at /docs/ -->
@@ -768,7 +753,7 @@
         <configuration>
           <warSourceDirectory>webapp</warSourceDirectory>
           <archiveClasses>true</archiveClasses>
-          <packagingExcludes>WEB-INF/lib/pdfjs-dist-*.jar,WEB-INF/lib/chart.js-*.jar,WEB-INF/lib/jackrabbit-webdav-*.jar</packagingExcludes>
+          <packagingExcludes>WEB-INF/lib/pdfjs-dist-*.jar,WEB-INF/lib/chart.js-*.jar</packagingExcludes>
           <archive>
             <manifest>
               <mainClass>apidrive.app.launch.Main</mainClass>
@@ -790,57 +775,9 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.eclipse.transformer</groupId>
-        <artifactId>transformer-maven-plugin</artifactId>
-        <version>1.0.0</version>
-        <executions>
-          <execution>
-            <id>jackrabbit-to-jakarta</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <artifact>
-                <groupId>org.apache.jackrabbit</groupId>
-                <artifactId>jackrabbit-webdav</artifactId>
-                <version>${jackrabbit.version}</version>
-                <type>jar</type>
-              </artifact>
-              <rules>
-                <jakartaDefaults>true</jakartaDefaults>
-              </rules>
-              <classifier>jackrabbit</classifier>
-              <type>jar</type>
-              <attach>false</attach>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.2.0</version>
         <executions>
-          <execution>
-            <id>unpack-jackrabbit</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <unzip src="${project.build.directory}/${project.build.finalName}-jackrabbit.jar" dest="${project.build.outputDirectory}">
-                  <patternset includes="org/** META-INF/LICENSE META-INF/NOTICE" excludes="**/client/**"/>
-                  <firstmatchmapper>
-                    <globmapper from="META-INF/*" to="META-INF/jackrabbit-webdav/*"/>
-                    <identitymapper/>
-                  </firstmatchmapper>
-                </unzip>
-                <echo file="${project.build.outputDirectory}/META-INF/jackrabbit-webdav/CHANGES"
-                      message="The build of API Drive changed the classes in org/apache/jackrabbit from javax.servlet to jakarta.servlet."/>
-              </target>
-            </configuration>
-          </execution>
           <!-- Otherwise a build after an upgrade of Jetty would put both versions into the WAR -->
           <execution>
             <id>delete-jetty-of-last-build</id>
@@ -896,7 +833,7 @@
           <httpConnector>
             <host>${jetty.http.host}</host>
             <port>${jetty.http.port}</port>
-            <idleTimeout>660000</idleTimeout>  <!-- longer than APIDRIVE_TRANSFER_PAUSE -->
+            <idleTimeout>660000</idleTimeout>  <!-- longer than a transfer may pause -->
           </httpConnector>
           <systemProperties>
             <apidrive.port>${jetty.http.port}</apidrive.port>  <!-- for the addresses that the node prints -->

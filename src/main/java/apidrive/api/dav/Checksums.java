@@ -16,9 +16,9 @@ import apidrive.common.text.UpperCase;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.MultiHasher;
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.files.version.FileVersion;
 import jakarta.servlet.http.HttpServletRequest;
-import org.w3c.dom.Element;
 
 /**
  * Checks an upload against ownCloud's header {@code OC-Checksum}, and writes the property {@code oc:checksums}. Both
@@ -26,7 +26,7 @@ import org.w3c.dom.Element;
  */
 public final class Checksums {
     public static final String HEADER = "OC-Checksum";
-    private static final String NAMESPACE = "http://owncloud.org/ns";
+    public static final String PROPERTY = "oc:checksums";
     private static final String ADLER32 = "ADLER32";
     /** The names in Java of the algorithms other than Adler-32. */
     private static final Map<String, String> ALGORITHMS = Map.of("MD5", "MD5", "SHA1", "SHA-1", "SHA256", "SHA-256");
@@ -52,18 +52,13 @@ public final class Checksums {
         }
     }
 
-    static boolean isProperty(Element property) {
-        return Xml.name(property).equals("{" + NAMESPACE + "}checksums");
-    }
-
-    static Element property(FileVersion version, Xml xml) {
-        Element checksums = xml.elementIn(NAMESPACE, "oc:checksums");
-        checksums.appendChild(xml.elementIn(NAMESPACE, "oc:checksum")).setTextContent(known(version));
-        return checksums;
+    /** Returns the value of {@link #PROPERTY}. */
+    public static XmlElement property(FileVersion version) {
+        return XmlElement.of("oc:checksum").withText(known(version));
     }
 
     /** Returns the checksums that are known of a version; an empty text if there are none. */
-    public static String known(FileVersion version) {
+    private static String known(FileVersion version) {
         ObjectDigests digests = version.object().digests();
         return Stream.of(digests.sha1().map("SHA1:"::concat), version.md5().map("MD5:"::concat),
                 digests.sha256().map("SHA256:"::concat)).flatMap(Optional::stream).collect(Collectors.joining(" "));

@@ -19,7 +19,6 @@ import apidrive.http.Drives;
 import apidrive.http.KnownParameters;
 import apidrive.http.download.ObjectResponder;
 import jakarta.servlet.http.HttpServletRequest;
-import org.w3c.dom.Element;
 
 /** The methods of WebDAV, for any mapping between URLs and paths. Thread-safe. */
 public final class DavMethods {
@@ -72,14 +71,12 @@ public final class DavMethods {
                 request.condition(request.path())), stat);
     }
 
-    /**
-     * Answers a PROPPATCH. {@code first} gets the elements {@code set} and {@code remove} of the body, and answers if
-     * they name a property of its own.
-     */
-    public Answer proppatch(DavRequest request, Function<List<Element>, Optional<Answer>> first) throws IOException {
+    /** Answers a PROPPATCH. {@code first} gets the updates of the body, and answers if they name its own property. */
+    public Answer proppatch(DavRequest request, Function<List<PropertyUpdate>, Optional<Answer>> first)
+            throws IOException {
         requireValid(request);
-        List<Element> instructions = Proppatch.instructions(request.http());
-        return first.apply(instructions).orElseGet(() -> proppatch.answer(request, instructions));
+        List<PropertyUpdate> updates = PropertyUpdate.readAll(request.http());
+        return first.apply(updates).orElseGet(() -> proppatch.answer(request, updates));
     }
 
     private static void requireValid(DavRequest request) {
@@ -96,7 +93,7 @@ public final class DavMethods {
             case "COPY" -> files.transfer(request, false);
             case "MOVE" -> files.transfer(request, true);
             case "PROPFIND" -> new Propfind(request).answer();
-            case "PROPPATCH" -> proppatch.answer(request, Proppatch.instructions(request.http()));
+            case "PROPPATCH" -> proppatch.answer(request, PropertyUpdate.readAll(request.http()));
             case "LOCK" -> locks.lock(request);
             case "UNLOCK" -> locks.unlock(request);
             default -> throw request.notAllowed("WebDAV has no such method");

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.text.LowerCase;
 import apidrive.common.wire.HeaderText;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
@@ -21,13 +22,14 @@ import apidrive.drive.Drive;
 import apidrive.http.Conditions;
 import apidrive.http.Drives;
 import jakarta.servlet.http.HttpServletRequest;
-import org.apache.jackrabbit.webdav.DavConstants;
-import org.apache.jackrabbit.webdav.header.DepthHeader;
 
 /** A WebDAV request: its caller, path, headers and conditions. Methods throw MALFORMED. */
 public final class DavRequest {
     static final String METHODS =
             "OPTIONS, GET, HEAD, PUT, DELETE, MKCOL, COPY, MOVE, PROPFIND, PROPPATCH, LOCK, UNLOCK";
+
+    /** How far below a folder a method applies (RFC 4918 §10.2). */
+    enum Depth { ZERO, ONE, INFINITY }
 
     private final HttpServletRequest http;
     private final DavUrls urls;
@@ -42,7 +44,7 @@ public final class DavRequest {
         this.http = http;
         this.urls = urls;
         this.path = path;
-        this.ifHeader = IfHeader.parse(header(DavConstants.HEADER_IF).orElse(""), path, urls);
+        this.ifHeader = IfHeader.parse(header("If").orElse(""), path, urls);
         this.tree = new DavTree(queries, caller.withLockTokens(ifHeader.tokens()));
         this.drive = drives.of(tree.caller(), http);
     }
@@ -86,21 +88,27 @@ public final class DavRequest {
         return Optional.ofNullable(http.getHeader(name)).map(HeaderText::decode);
     }
 
-    /** Returns 0, 1 or {@link DavConstants#DEPTH_INFINITY}, the default. */
-    int depth() {
-        try {
-            return DepthHeader.parse(http, DavConstants.DEPTH_INFINITY).getDepth();
-        } catch (IllegalArgumentException e) {
-            throw MALFORMED.because("Depth must be 0, 1 or infinity", e);
-        }
+    /** Reads the header Depth, whose default is infinity. */
+    Depth depth() {
+        return switch (LowerCase.of(header("Depth").orElse(""))) {
+            case "0" -> Depth.ZERO;
+            case "1" -> Depth.ONE;
+            case "infinity", "" -> Depth.INFINITY;
+            default -> throw MALFORMED.because("Depth must be 0, 1 or infinity");
+        };
     }
 
     /** Whether the depth is infinity, for methods that do not allow 1. */
     boolean isRecursive() {
-        if (depth() == DavConstants.DEPTH_1) {
+        if (depth() == Depth.ONE) {
             throw MALFORMED.because("Depth must be 0 or infinity");
         }
-        return depth() == DavConstants.DEPTH_INFINITY;
+        return depth() == Depth.INFINITY;
+    }
+
+    /** Whether a COPY or MOVE may replace its destination, which is the default (RFC 4918 §10.6). */
+    boolean isOverwrite() {
+        return header("Overwrite").orElse("T").equalsIgnoreCase("T");
     }
 
     FilePath destination() {

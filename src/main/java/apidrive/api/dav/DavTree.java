@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.PARENT_NOT_FOUND;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -86,7 +85,7 @@ record DavTree(DavQueries queries, Caller caller) {
         }
         Set<Digest> seen = new HashSet<>();  // smaller than the paths, of which there may be thousands
         Iterable<FilePath> children = virtualChildren(folder.path())
-                .filter(path -> seen.add(Digest.of((path.space() + path).getBytes(StandardCharsets.UTF_8))))::iterator;
+                .filter(path -> seen.add(Digest.ofText(path.space() + path)))::iterator;
         for (FilePath child : children) {
             Optional<Resource> visible = queries.resources().findWithTotal(child, caller);
             if (visible.isPresent() || child.isFolder()) {

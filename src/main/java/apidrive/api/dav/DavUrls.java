@@ -12,7 +12,6 @@ import apidrive.directory.base.path.FilePath;
 import apidrive.http.FileUrl;
 import apidrive.http.RequestPath;
 import jakarta.servlet.http.HttpServletRequest;
-import org.apache.jackrabbit.webdav.DavConstants;
 
 /**
  * Converts between URLs and paths. Scheme and host are ignored, because a proxy may have changed them.
@@ -45,7 +44,7 @@ public record DavUrls(String base, Function<String, FilePath> toPath, Function<F
 
     /** Returns the decoded rest of the URL in the header Destination. Throws MALFORMED. */
     public String destinationText(HttpServletRequest http) {
-        return Optional.ofNullable(http.getHeader(DavConstants.HEADER_DESTINATION)).map(HeaderText::decode)
+        return Optional.ofNullable(http.getHeader("Destination")).map(HeaderText::decode)
                 .flatMap(this::text)
                 .orElseThrow(() -> MALFORMED.because("Destination must be a URL below " + base + "/"));
     }

@@ -30,7 +30,6 @@ import apidrive.http.Answer;
 import apidrive.http.UploadRequest;
 import apidrive.http.download.ObjectResponder;
 import apidrive.object.write.UploadPreconditions;
-import org.apache.jackrabbit.webdav.header.OverwriteHeader;
 
 /** GET, HEAD, PUT, MKCOL, DELETE, COPY and MOVE. Thread-safe. */
 record FileMethods(Directory directory, ObjectResponder responder) {
@@ -120,7 +119,7 @@ record FileMethods(Directory directory, ObjectResponder responder) {
         }
         Optional<FilePath> replaced = request.tree().findVisible(to)
                 .or(() -> request.tree().findVisible(to.withoutSlash())).map(Resource::path);
-        boolean isOverwrite = new OverwriteHeader(request.http()).isOverwrite();
+        boolean isOverwrite = request.isOverwrite();
         if (replaced.isPresent() && !isOverwrite) {
             throw PRECONDITION_FAILED.because("the destination exists, and Overwrite is not T");
         }

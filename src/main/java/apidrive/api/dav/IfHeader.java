@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import apidrive.directory.base.path.FilePath;
 
 /**
- * The header {@code If} (RFC 4918 §10.4): lists of conditions, of which one list must be true. Jackrabbit's class
- * accepts any token for a file without a lock, so a client whose lock has ended would overwrite newer changes.
+ * The header {@code If} (RFC 4918 §10.4): lists of conditions, of which one list must be true. No token is true of a
+ * file without a lock, so a client whose lock has ended cannot overwrite newer changes.
  */
 record IfHeader(List<ConditionList> lists) {
     private static final int MAX_LISTS = 100;  // each can cost some queries

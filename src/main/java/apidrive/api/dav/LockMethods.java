@@ -10,23 +10,25 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
+import apidrive.common.xml.XmlElement;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.files.rows.Lock;
 import apidrive.directory.protocols.dav.Locks;
 import apidrive.directory.protocols.dav.Resource;
 import apidrive.http.Answer;
-import org.apache.jackrabbit.webdav.DavConstants;
-import org.apache.jackrabbit.webdav.header.DepthHeader;
-import org.apache.jackrabbit.webdav.header.TimeoutHeader;
-import org.apache.jackrabbit.webdav.lock.Scope;
-import org.apache.jackrabbit.webdav.lock.Type;
 import org.w3c.dom.Element;
 
 /** LOCK and UNLOCK (RFC 4918 §9.10, §9.11). Thread-safe. */
 record LockMethods(Locks locks, FileMethods files) {
+    /** The XML of the property {@code supportedlock} (RFC 4918 §15.10). */
+    static final String SUPPORTED = "<d:supportedlock><d:lockentry>" + kind(true) + "</d:lockentry><d:lockentry>"
+            + kind(false) + "</d:lockentry></d:supportedlock>";
     private static final int MAX_OWNER_LENGTH = 1_024;
-    private static final Pattern TOKEN = Pattern.compile("<?" + DavConstants.OPAQUE_LOCK_TOKEN_PREFIX
+    private static final String TOKEN_HEADER = "Lock-Token";
+    private static final String TOKEN_SCHEME = "opaquelocktoken:";  // RFC 4918, appendix C
+    private static final Pattern TOKEN = Pattern.compile("<?" + TOKEN_SCHEME
             + "(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})>?");
     private static final Pattern SECONDS = Pattern.compile("Second-([1-9]\\d{0,9})");
 
@@ -35,8 +37,7 @@ record LockMethods(Locks locks, FileMethods files) {
         Xml xml = new Xml();
         Optional<Element> body = xml.read(request.http(), "lockinfo");
         if (body.isEmpty()) {
-            return answer(200, locks.refresh(request.resource().path(), request.caller(), timeout(request)), xml,
-                    request);
+            return answer(200, locks.refresh(request.resource().path(), request.caller(), timeout(request)), request);
         }
         return Races.retry(request, () -> create(request, body.get(), xml));
     }
@@ -51,15 +52,14 @@ record LockMethods(Locks locks, FileMethods files) {
             request.condition(lock.path()).require(Optional.empty());
             files.storeEmpty(request).commit(draft -> locks.createWithFile(lock, request.caller(), draft));
         }
-        return answer(existing.isPresent() ? 200 : 201, lock, xml, request)
-                .with(DavConstants.HEADER_LOCK_TOKEN, "<" + uri(lock) + ">");
+        return answer(existing.isPresent() ? 200 : 201, lock, request).with(TOKEN_HEADER, "<" + uri(lock) + ">");
     }
 
     Answer unlock(DavRequest request) {
-        Optional<UUID> token = token(request.header(DavConstants.HEADER_LOCK_TOKEN)
+        Optional<UUID> token = token(request.header(TOKEN_HEADER)
                 .orElseThrow(() -> MALFORMED.because("the header Lock-Token is missing")));
         return token.isPresent() && locks.release(request.resource().path(), request.caller(), token.get())
-                ? Answer.of(204) : new Xml().error(409, "lock-token-matches-request-uri");
+                ? Answer.of(204) : Xml.answer(409, "error", "<d:lock-token-matches-request-uri/>");
     }
 
     /** Reads a lock token, with or without angle brackets; empty if it cannot be one of ours. */
@@ -67,20 +67,24 @@ record LockMethods(Locks locks, FileMethods files) {
         return Optional.of(TOKEN.matcher(text)).filter(Matcher::matches).map(found -> UUID.fromString(found.group(1)));
     }
 
-    /** Returns the property {@code lockdiscovery}. */
-    static Element discovery(List<Lock> locks, Xml xml, DavUrls urls) {
-        Element discovery = xml.element("lockdiscovery");
-        for (Lock lock : locks) {
-            Element active = xml.element("activelock", xml.of(Type.WRITE),
-                    xml.of(lock.isExclusive() ? Scope.EXCLUSIVE : Scope.SHARED),
-                    xml.text("depth", new DepthHeader(lock.isRecursive()).getHeaderValue()));
-            lock.owner().map(xml::fromStored).ifPresent(active::appendChild);
-            active.appendChild(xml.text("timeout", new TimeoutHeader(lock.timeout().toMillis()).getHeaderValue()));
-            active.appendChild(xml.element("locktoken", xml.text("href", uri(lock))));
-            active.appendChild(xml.element("lockroot", xml.text("href", urls.href(lock.path()))));
-            discovery.appendChild(active);
-        }
-        return discovery;
+    /** Returns the XML of the property {@code lockdiscovery} (RFC 4918 §15.8). */
+    static String discovery(List<Lock> locks, DavUrls urls) {
+        return locks.isEmpty() ? "<d:lockdiscovery/>" : locks.stream().map(lock -> activeLock(lock, urls))
+                .collect(Collectors.joining("", "<d:lockdiscovery>", "</d:lockdiscovery>"));
+    }
+
+    private static String activeLock(Lock lock, DavUrls urls) {
+        return "<d:activelock>" + kind(lock.isExclusive())
+                + XmlElement.of("d:depth").withText(lock.isRecursive() ? "infinity" : "0").toXml()
+                + lock.owner().orElse("")
+                + XmlElement.of("d:timeout").withText("Second-" + lock.timeout().toSeconds()).toXml()
+                + XmlElement.of("d:locktoken").add("d:href", uri(lock)).toXml()
+                + XmlElement.of("d:lockroot").add("d:href", urls.href(lock.path())).toXml() + "</d:activelock>";
+    }
+
+    private static String kind(boolean isExclusive) {
+        return "<d:lockscope>" + (isExclusive ? "<d:exclusive/>" : "<d:shared/>") + "</d:lockscope>"
+                + "<d:locktype><d:write/></d:locktype>";
     }
 
     private static Lock requested(Element body, FilePath path, Xml xml, DavRequest request) {
@@ -101,15 +105,15 @@ record LockMethods(Locks locks, FileMethods files) {
     }
 
     private static Duration timeout(DavRequest request) {
-        return request.header(DavConstants.HEADER_TIMEOUT).map(SECONDS::matcher).filter(Matcher::find)
+        return request.header("Timeout").map(SECONDS::matcher).filter(Matcher::find)
                 .map(found -> Duration.ofSeconds(Long.parseLong(found.group(1)))).orElse(Lock.MAX_TIMEOUT);
     }
 
-    private static Answer answer(int status, Lock lock, Xml xml, DavRequest request) {
-        return xml.answer(status, xml.element("prop", discovery(List.of(lock), xml, request.urls())));
+    private static Answer answer(int status, Lock lock, DavRequest request) {
+        return Xml.answer(status, "prop", discovery(List.of(lock), request.urls()));
     }
 
     private static String uri(Lock lock) {
-        return DavConstants.OPAQUE_LOCK_TOKEN_PREFIX + lock.token();
+        return TOKEN_SCHEME + lock.token();
     }
 }

@@ -7,7 +7,6 @@ import java.util.function.Function;
 
 import apidrive.common.text.LowerCase;
 import apidrive.directory.files.version.ObjectLock;
-import org.w3c.dom.Element;
 
 /** The properties that show the {@link ObjectLock} of a file. Only S3 clients can change it. */
 final class RetentionProperties {
@@ -20,12 +19,12 @@ final class RetentionProperties {
     private RetentionProperties() {
     }
 
-    static boolean isProperty(Element property) {
-        return BY_NAME.containsKey(Xml.name(property));
+    static boolean isProperty(String name) {
+        return BY_NAME.containsKey(name);
     }
 
     /** Returns the text of a property that a PROPFIND names; empty if it is another one, or has no value. */
-    static Optional<String> value(Element property, ObjectLock lock) {
-        return Optional.ofNullable(BY_NAME.get(Xml.name(property))).flatMap(value -> value.apply(lock));
+    static Optional<String> value(String name, ObjectLock lock) {
+        return Optional.ofNullable(BY_NAME.get(name)).flatMap(value -> value.apply(lock));
     }
 }

@@ -18,7 +18,7 @@ final class StatProperties {
     /** The header of the ownCloud and Nextcloud apps, and of rclone: seconds since 1970. */
     static final String MTIME = "X-OC-Mtime";
     private static final String WINDOWS_TIME = "{urn:schemas-microsoft-com:}Win32LastModifiedTime";
-    private static final String OWNCLOUD_TIME = "{DAV:}lastmodified";
+    private static final String OWNCLOUD_TIME = "d:lastmodified";
     private static final String EXECUTABLE = "{http://apache.org/dav/props/}executable";  // of mod_dav and davfs2
 
     private StatProperties() {
@@ -33,7 +33,7 @@ final class StatProperties {
     /** Reads a property of a PROPPATCH; empty if it is no part of the stat. Throws MALFORMED. */
     static Optional<FileStat> read(Element property) {
         String text = property.getTextContent().strip();
-        return switch (Xml.name(property)) {
+        return switch (PropertyNames.of(property)) {
             case WINDOWS_TIME, OWNCLOUD_TIME -> Optional.of(new FileStat(Optional.of(time(text)), Optional.empty()));
             case EXECUTABLE -> Optional.of(new FileStat(Optional.empty(), Optional.of(text.equals("T"))));
             default -> Optional.empty();
@@ -41,8 +41,8 @@ final class StatProperties {
     }
 
     /** Returns the text of a property that a PROPFIND names; empty if it is no part of the stat. */
-    static Optional<String> value(Element property, FileVersion version) {
-        return switch (Xml.name(property)) {
+    static Optional<String> value(String name, FileVersion version) {
+        return switch (name) {
             case WINDOWS_TIME -> Optional.of(HttpDate.of(version.modifiedAt()));
             case OWNCLOUD_TIME -> Optional.of(Long.toString(version.modifiedAt().getEpochSecond()));
             case EXECUTABLE -> Optional.of(version.isExecutable() ? "T" : "F");

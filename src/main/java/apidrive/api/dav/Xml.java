@@ -8,12 +8,9 @@ import static javax.xml.XMLConstants.XMLNS_ATTRIBUTE_NS_URI;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -30,15 +27,12 @@ import javax.xml.transform.stream.StreamResult;
 
 import apidrive.common.sql.PageLimit;
 import apidrive.common.xml.XmlDeclaration;
+import apidrive.common.xml.XmlElement;
 import apidrive.http.Answer;
 import apidrive.http.Bodies;
 import apidrive.http.UploadRequest;
 import com.google.common.base.Suppliers;
 import jakarta.servlet.http.HttpServletRequest;
-import org.apache.jackrabbit.webdav.DavConstants;
-import org.apache.jackrabbit.webdav.Status;
-import org.apache.jackrabbit.webdav.xml.DomUtil;
-import org.apache.jackrabbit.webdav.xml.XmlSerializable;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NamedNodeMap;
@@ -46,21 +40,19 @@ import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** Reads and writes the XML of one request. Names without a namespace are those of {@code DAV:}. Not thread-safe. */
+/** Reads the XML of one request. Names without a namespace are those of {@code DAV:}. Not thread-safe. */
 public final class Xml {
     static final String MEDIA_TYPE = "application/xml" + Answer.CHARSET;
-    static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"utf-8\"?>\n";
+    static final String DAV = "DAV:";
     private static final int MAX_BYTES = 64 * 1024;
-    private static final int MAX_DEPTH = 32;  // copying and writing elements is recursive
+    private static final int MAX_DEPTH = 32;  // checking and writing elements is recursive
     private static final int MAX_ELEMENTS = 500;  // a listing repeats the requested names for each file
     private static final int MAX_ATTRIBUTES = 1_000;  // parsed, each takes 300 bytes until the request ends
     private static final int MAX_NAMESPACE_BYTES = 64 * 1024;  // written, each property declares its own again
-    private static final Pattern NOT_IN_XML = Pattern.compile("[\\x00-\\x1F\\uFFFE\\uFFFF]");
     private static final Pattern NOT_IN_URI = Pattern.compile("[\\s{}|^]");  // parsers join names with these
 
     private final DocumentBuilder parser;
     private final Supplier<Transformer> writer = Suppliers.memoize(Xml::newWriter);
-    private final Document document;
 
     public Xml() {
         try {
@@ -68,8 +60,6 @@ public final class Xml {
             // Without a DOCTYPE there are no entities, which could read files, call URLs or fill the heap.
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             factory.setAttribute("jdk.xml.maxElementDepth", MAX_DEPTH);
-            // Otherwise the parser of a listing keeps the names in the properties of all files.
-            factory.setFeature("jdk.xml.resetSymbolTable", true);
             // Otherwise each entity in a text takes a node, and a body 33 times its size.
             factory.setFeature("http://apache.org/xml/features/dom/defer-node-expansion", false);
             factory.setCoalescing(true);
@@ -79,12 +69,11 @@ public final class Xml {
             throw new IllegalStateException("Java's XML library lacks a feature", e);
         }
         parser.setErrorHandler(new DefaultHandler());  // otherwise the parser prints each error
-        document = parser.newDocument();
     }
 
     /** Returns the body's root element; empty if there is no body. Throws MALFORMED and TOO_LARGE. */
     public Optional<Element> read(HttpServletRequest http, String root) throws IOException {
-        return read(body(http), DavConstants.NAMESPACE.getURI(), root);
+        return read(body(http), DAV, root);
     }
 
     /** Returns the bytes of the body, not yet parsed. Throws MALFORMED and TOO_LARGE. */
@@ -118,88 +107,47 @@ public final class Xml {
         return Optional.of(body.getDocumentElement());
     }
 
-    /** Returns the text of an element, which declares the namespaces that it uses. */
-    String write(Element element) {
+    /**
+     * Returns the text of a client's element, which declares the namespaces that it uses. Later answers contain this
+     * text as it is. Throws MALFORMED if it would make them invalid.
+     */
+    String toStored(Element element) {
         StringWriter text = new StringWriter();
         try {
             writer.get().transform(new DOMSource(element), new StreamResult(text));
         } catch (TransformerException e) {
             throw MALFORMED.because("an element cannot be written as XML", e);
         }
+        parse(text.toString().getBytes(UTF_8));
         return text.toString();
     }
 
-    /** Returns the text of a client's element. Throws MALFORMED if it could not be a part of later answers. */
-    String toStored(Element element) {
-        String text = write(element);
-        parse(write(element("prop", fromStored(text))).getBytes(UTF_8));
-        return text;
+    /** Returns an answer whose root element contains {@code xml}, in which {@code DAV:} has the prefix {@code d}. */
+    static Answer answer(int status, String root, String xml) {
+        String document = "<d:" + root + " xmlns:d=\"" + DAV + "\">" + xml + "</d:" + root + ">";
+        return Answer.of(status).body(MEDIA_TYPE, (XmlElement.DECLARATION + document).getBytes(UTF_8));
     }
 
-    Element fromStored(String text) {
-        return (Element) document.importNode(parse(text.getBytes(UTF_8)).getDocumentElement(), true);
+    /** Returns the expanded name, {@code {namespace}name}; only the name if the element has no namespace. */
+    static String name(Element element) {
+        String namespace = element.getNamespaceURI();
+        return (namespace == null ? "" : "{" + namespace + "}") + element.getLocalName();
     }
 
-    Element element(String name, Element... children) {
-        Element element = DomUtil.createElement(document, name, DavConstants.NAMESPACE);
-        Stream.of(children).forEach(element::appendChild);
-        return element;
-    }
-
-    Element elementIn(String namespace, String prefixedName) {
-        return document.createElementNS(namespace, prefixedName);
-    }
-
-    /** Returns an element with a text, in which characters that XML does not allow are replaced. */
-    Element text(String name, Object value) {
-        return DomUtil.createElement(document, name, DavConstants.NAMESPACE,
-                NOT_IN_XML.matcher(value.toString()).replaceAll("\uFFFD"));
-    }
-
-    Element of(XmlSerializable value) {
-        return value.toXml(document);
-    }
-
-    /** Returns an empty element with the same name. */
-    Element nameOnly(Element property) {
-        return document.createElementNS(property.getNamespaceURI(), property.getTagName());
-    }
-
-    /** Returns the part of a multi-status answer for one file or folder, given its properties by status. */
-    Element response(String href, Map<Integer, List<Element>> properties) {
-        Element response = element("response", text("href", href));
-        // Some clients read only the first propstat, so 200 comes first.
-        new TreeMap<>(properties).forEach((status, elements) -> response.appendChild(
-                element("propstat", element("prop", elements.toArray(Element[]::new)), of(new Status(status)))));
-        return response;
-    }
-
-    Answer answer(int status, Element root) {
-        return Answer.of(status).body(MEDIA_TYPE, (DECLARATION + write(root)).getBytes(UTF_8));
-    }
-
-    /** Returns an error with one of the condition codes of RFC 4918 §16. */
-    Answer error(int status, String condition) {
-        return answer(status, element("error", element(condition)));
-    }
-
-    /** Returns {@code {namespace}name}. */
-    public static String name(Element element) {
-        return DomUtil.getExpandedName(element.getLocalName(), DomUtil.getNamespace(element));
-    }
-
+    /** Whether the element has this local name in {@code DAV:}. */
     public static boolean is(Element element, String name) {
-        return DomUtil.matches(element, name, DavConstants.NAMESPACE);
+        return DAV.equals(element.getNamespaceURI()) && name.equals(element.getLocalName());
     }
 
+    /** Returns the first child with this local name in {@code DAV:}. */
     public static Optional<Element> child(Element parent, String name) {
-        return Optional.ofNullable(DomUtil.getChildElement(parent, name, DavConstants.NAMESPACE));
+        return children(parent).stream().filter(child -> is(child, name)).findFirst();
     }
 
+    /** Returns the child elements, in their order. */
     public static List<Element> children(Element parent) {
-        List<Element> children = new ArrayList<>();
-        DomUtil.getChildren(parent).forEachRemaining(children::add);
-        return children;
+        return Stream.iterate(parent.getFirstChild(), Objects::nonNull, Node::getNextSibling)
+                .filter(Element.class::isInstance).map(Element.class::cast).toList();
     }
 
     private static Transformer newWriter() {
@@ -247,7 +195,7 @@ public final class Xml {
             if (child.getNodeType() == Node.PROCESSING_INSTRUCTION_NODE) {
                 throw MALFORMED.because("the body contains a processing instruction");
             }
-            if (child.getNodeName().equals("xmlns")) {  // it can be parsed, but not be copied into an answer
+            if (child.getNodeName().equals("xmlns")) {  // a client that reads it into a DOM could fail
                 throw MALFORMED.because("an element cannot have the name xmlns");
             }
             if (child instanceof Element element) {

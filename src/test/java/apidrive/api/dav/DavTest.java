@@ -295,6 +295,30 @@ class DavTest {
     }
 
     @Test
+    void a_dead_property_keeps_its_namespace_in_every_form_of_propfind() {
+        String names = "<d:a xmlns:d='urn:a?b&amp;c'/><xml:b/><c xmlns=''/><D:displayname xmlns:D='DAV:'/>";
+        proppatch(ada, file, "<d:a xmlns:d='urn:a?b&amp;c'>1</d:a><xml:b>2</xml:b><c>3</c>"
+                + "<D:displayname>4</D:displayname>").is(207);
+
+        assertThat(texts(propfind(ada, file, "0", names), "prop")).containsExactly("1234");
+        assertThat(property(ada, file, "displayname")).containsExactly("4");
+        Reply onlyNames = send(ada, "PROPFIND", file, "<propfind xmlns='DAV:'><propname/></propfind>");
+        assertThat(texts(onlyNames, "prop")).containsExactly("");
+        assertThat(onlyNames.text()).contains("<a xmlns=\"urn:a?b&amp;c\"/>", "<xml:b/>", "<c/>", "<d:getetag/>");
+    }
+
+    @Test
+    void allprop_has_other_live_properties_only_if_they_are_included() {
+        Reply reply = send(ada, "PROPFIND", file,
+                "<propfind xmlns='DAV:'><allprop/><include><lastmodified/><getetag/><none/></include></propfind>");
+
+        assertThat(property(ada, file, "lastmodified")).isEmpty();
+        assertThat(texts(reply, "lastmodified")).singleElement().asString().containsOnlyDigits();
+        assertThat(texts(reply, "getetag")).hasSize(1);
+        assertThat(texts(reply, "status")).containsExactly("HTTP/1.1 200 OK", "HTTP/1.1 404 Not Found");
+    }
+
+    @Test
     void a_patch_sets_all_properties_or_none() {
         assertThat(texts(proppatch(ada, file, "<Z:a/><D:getetag>x</D:getetag>"), "status"))
                 .containsExactly("HTTP/1.1 403 Forbidden", "HTTP/1.1 424 Failed Dependency");

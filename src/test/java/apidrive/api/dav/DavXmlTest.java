@@ -5,24 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.ref.Reference;
-import java.lang.ref.WeakReference;
-import java.util.UUID;
-
 import org.junit.jupiter.api.Test;
 
 class DavXmlTest {
+    /** The directory holds dead properties under these names, so they must never change. */
     @Test
-    void a_listing_keeps_no_names_from_the_properties_of_earlier_files() {
-        Xml xml = new Xml();
-        Reference<String> name = new WeakReference<>(xml.fromStored("<a" + UUID.randomUUID() + "/>").getTagName());
-        xml.fromStored("<next/>");
-        xml.fromStored("<last/>");
+    void an_expanded_name_has_braces_only_with_a_namespace() {
+        byte[] body = "<D:prop xmlns:D='DAV:'><D:a/><b xmlns='urn:z'/><c/><d xmlns=''/></D:prop>".getBytes(UTF_8);
 
-        System.gc();
-
-        assertThat(name.get()).isNull();
-        Reference.reachabilityFence(xml);
+        assertThat(Xml.children(new Xml().read(body, "DAV:", "prop").orElseThrow())).map(Xml::name)
+                .containsExactly("{DAV:}a", "{urn:z}b", "c", "d");
     }
 
     @Test

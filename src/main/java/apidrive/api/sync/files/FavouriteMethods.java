@@ -4,9 +4,13 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+import apidrive.api.dav.Multistatus;
+import apidrive.api.dav.PropertyNames;
+import apidrive.api.dav.PropertyUpdate;
 import apidrive.api.dav.Xml;
 import apidrive.directory.protocols.sync.Favourites;
 import apidrive.directory.protocols.sync.TreeEntry;
@@ -21,21 +25,19 @@ public record FavouriteMethods(Favourites favourites, Listings listings) {
      * Answers a PROPPATCH of {@code oc:favorite}; empty if it does not name that. Android unmarks a file by removing
      * the property, iOS by setting it to 0.
      */
-    Optional<Answer> patch(TreeRequest request, String path, List<Element> instructions) {
-        List<Element> properties = instructions.stream().flatMap(one -> Xml.child(one, "prop").stream())
-                .flatMap(prop -> Xml.children(prop).stream()).toList();
-        if (properties.stream().noneMatch(FavouriteMethods::isFavourite)) {
+    Optional<Answer> patch(TreeRequest request, String path, List<PropertyUpdate> updates) {
+        if (updates.stream().noneMatch(update -> isFavourite(update.property()))) {
             return Optional.empty();
         }
-        if (properties.size() > 1) {
+        if (updates.size() > 1) {
             throw MALFORMED.because("change " + FavouriteProperty.NAME + " in a request of its own");
         }
-        Element prop = (Element) properties.get(0).getParentNode();
+        PropertyUpdate update = updates.get(0);
         TreeEntry entry = request.tree().get(path);
         favourites.set(entry.resource().path(), request.tree().caller(),
-                Xml.is((Element) prop.getParentNode(), "set") && isTrue(properties.get(0)));
-        return Optional.of(Multistatus.answer(new Multistatus(Optional.of(prop))
-                .response(request.urls().href(entry.path()), name -> Optional.of(""))));
+                !update.isRemoval() && isTrue(update.property()));
+        String href = request.urls().href(entry.path());
+        return Optional.of(Multistatus.patched(href, Map.of(200, List.of(update.name()))));
     }
 
     /** Answers the REPORT {@code oc:filter-files} with the favourites below a folder. */
@@ -49,7 +51,7 @@ public record FavouriteMethods(Favourites favourites, Listings listings) {
         }
         TreeEntry folder = request.tree().get(path);
         List<Long> ids = favourites.ids(request.tree().caller());
-        return listings.answer(request, new Multistatus(Xml.child(body, "prop")), visitor ->
+        return listings.answer(request, Multistatus.of(Xml.child(body, "prop")), visitor ->
                 request.tree().forEachById(ids, entry -> {
                     if (folder.isFolder() && entry.path().startsWith(folder.path())) {
                         visitor.visit(entry);
@@ -58,7 +60,7 @@ public record FavouriteMethods(Favourites favourites, Listings listings) {
     }
 
     private static boolean isFavourite(Element element) {
-        return Multistatus.name(element).equals(FavouriteProperty.NAME);
+        return PropertyNames.of(element).equals(FavouriteProperty.NAME);
     }
 
     private static boolean isTrue(Element element) {

@@ -11,8 +11,8 @@ import java.util.function.Function;
 
 import apidrive.api.dav.Checksums;
 import apidrive.api.dav.EntityTags;
+import apidrive.api.dav.Multistatus;
 import apidrive.api.sync.UserRoutes;
-import apidrive.common.xml.XmlElement;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Right;
 import apidrive.directory.base.right.Rights;
@@ -33,7 +33,7 @@ public final class FileProperties implements PropertySource {
         Function<TreeEntry, Optional<Resources.Quota>> quota =
                 entry -> quotas.computeIfAbsent(entry.resource().path().space(), request.tree()::quota);
         return Map.ofEntries(
-                always("d:resourcetype", entry -> entry.isFolder() ? XmlElement.of("d:collection") : ""),
+                always("d:resourcetype", entry -> Multistatus.resourceType(entry.isFolder())),
                 always("d:displayname", TreeEntry::name),
                 always("d:getlastmodified", entry -> HttpDate.of(entry.modifiedAt())),
                 always("d:creationdate", entry -> entry.resource().createdAt().truncatedTo(ChronoUnit.SECONDS)),
@@ -51,7 +51,7 @@ public final class FileProperties implements PropertySource {
                 ofFolder("oc:data-fingerprint", entry -> request.tree().dataFingerprint()),
                 always("oc:owner-id", entry -> entry.resource().path().space()),
                 always("oc:owner-display-name", entry -> entry.resource().path().space()),
-                ofFile("oc:checksums", version -> XmlElement.of("oc:checksum").withText(Checksums.known(version))),
+                ofFile(Checksums.PROPERTY, Checksums::property),
                 ofFile("nc:upload_time", version -> version.storedAt().getEpochSecond()),
                 always("nc:mount-type", FileProperties::mountType));
     }

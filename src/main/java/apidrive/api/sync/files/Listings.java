@@ -1,15 +1,20 @@
 package apidrive.api.sync.files;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
+import apidrive.api.dav.Multistatus;
 import apidrive.directory.protocols.sync.PersonalTree;
 import apidrive.directory.protocols.sync.TreeEntry;
 import apidrive.http.Answer;
+import jakarta.servlet.http.HttpServletRequest;
 
 /** Writes the entries of a tree with the properties of all sources. Thread-safe. */
 public record Listings(List<PropertySource> sources) {
@@ -23,7 +28,7 @@ public record Listings(List<PropertySource> sources) {
     Answer propfind(TreeRequest request, String path) throws IOException {
         Multistatus wanted = Multistatus.ofPropfind(request.http());
         boolean wantsTree = "infinity".equalsIgnoreCase(request.http().getHeader("Depth"));
-        boolean wantsChildren = wantsTree || Multistatus.wantsChildren(request.http());
+        boolean wantsChildren = wantsTree || wantsChildren(request.http());
         TreeEntry entry = request.tree().get(path);
         Function<TreeEntry, String> writer = writer(request, wanted);
         String first = writer.apply(entry);
@@ -39,6 +44,15 @@ public record Listings(List<PropertySource> sources) {
                 });
     }
 
+    /** Whether a PROPFIND also asks for what a folder contains. Throws FORBIDDEN unless Depth is 0 or 1. */
+    static boolean wantsChildren(HttpServletRequest http) {
+        String depth = Objects.requireNonNullElse(http.getHeader("Depth"), "1");
+        if (!depth.matches("[01]")) {
+            throw FORBIDDEN.because("Depth must be 0 or 1");
+        }
+        return depth.equals("1");
+    }
+
     /** Returns a streamed answer with these entries. */
     public Answer answer(TreeRequest request, Multistatus wanted, Entries entries) {
         Function<TreeEntry, String> writer = writer(request, wanted);
@@ -49,6 +63,15 @@ public record Listings(List<PropertySource> sources) {
         Map<String, PropertySource.Property> all = new HashMap<>();
         sources.forEach(source -> all.putAll(source.properties(request)));
         return entry -> wanted.response(request.urls().href(entry.path()),
-                name -> all.getOrDefault(name, any -> Optional.empty()).of(entry), entry.resource().properties());
+                name -> all.containsKey(name) ? all.get(name).of(entry) : deadProperty(entry, name));
+    }
+
+    /**
+     * Returns a property that a client has set. These are stored by expanded name, so a prefixed name finds none. That
+     * is intended: apps obey such properties, so one member of a group could send the others' downloads to another
+     * server.
+     */
+    private static Optional<Multistatus.Verbatim> deadProperty(TreeEntry entry, String name) {
+        return Optional.ofNullable(entry.resource().properties().get(name)).map(Multistatus.Verbatim::new);
     }
 }

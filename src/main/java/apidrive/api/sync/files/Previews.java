@@ -25,7 +25,6 @@ import apidrive.http.Conditions;
 import apidrive.http.Drives;
 import apidrive.http.FileUrl;
 import apidrive.http.RequestScope;
-import apidrive.legacy.cloudstrype.Route;
 import apidrive.object.read.OpenObject;
 import com.google.common.primitives.Longs;
 

@@ -14,6 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import apidrive.api.dav.Multistatus;
+import apidrive.api.dav.PropertyNames;
 import apidrive.api.dav.Xml;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.base.right.Caller;
@@ -56,7 +58,7 @@ final class SearchBody {
     }
 
     Multistatus wanted() {
-        return new Multistatus(Xml.child(child(search, "select"), "prop"));
+        return Multistatus.of(Xml.child(child(search, "select"), "prop"));
     }
 
     /** The path in the caller's tree. The apps do not percent-encode it, but some encode the name before it. */
@@ -105,13 +107,13 @@ final class SearchBody {
     private Optional<Long> limitPart(String name) {
         Optional<Element> limit = Xml.child(search, "limit");
         limit.ifPresent(parts -> requireOnly(parts, "d:nresults", OFFSET));
-        return limit.map(Xml::children).orElse(List.of()).stream().filter(part -> Multistatus.name(part).equals(name))
+        return limit.map(Xml::children).orElse(List.of()).stream().filter(part -> PropertyNames.of(part).equals(name))
                 .map(part -> count(text(part))).findFirst();
     }
 
     private Condition condition(Element operator) {
         Stream<Condition> operands = Xml.children(operator).stream().map(this::condition);
-        return switch (Multistatus.name(operator)) {
+        return switch (PropertyNames.of(operator)) {
             case "d:and" -> operands.reduce(Condition::and).orElseThrow(() -> unknown(operator));
             case "d:or" -> operands.reduce(Condition::or).orElseThrow(() -> unknown(operator));
             case "d:not" -> condition(only(operator)).negate();
@@ -122,7 +124,7 @@ final class SearchBody {
 
     /** Between the outer percent signs of a name, the apps send what the user has typed, without escaping it. */
     private Optional<Condition> test(Element operator) {
-        String name = Multistatus.name(operator);
+        String name = PropertyNames.of(operator);
         String property = property(operator);
         String literal = Xml.child(operator, "literal").orElseThrow(() -> unknown(operator)).getTextContent();
         return switch (property + " " + name) {
@@ -154,7 +156,7 @@ final class SearchBody {
 
     /** The name of the property that an element is about; empty if there is none. */
     private static String property(Element parent) {
-        return Xml.child(parent, "prop").map(SearchBody::only).map(Multistatus::name).orElse("");
+        return Xml.child(parent, "prop").map(SearchBody::only).map(PropertyNames::of).orElse("");
     }
 
     private static String text(Element element) {
@@ -163,20 +165,20 @@ final class SearchBody {
 
     private static Element child(Element parent, String name) {
         return Xml.child(parent, name)
-                .orElseThrow(() -> MALFORMED.because(Multistatus.name(parent) + " needs d:" + name));
+                .orElseThrow(() -> MALFORMED.because(PropertyNames.of(parent) + " needs d:" + name));
     }
 
     private static Element only(Element parent) {
         List<Element> children = Xml.children(parent);
         if (children.size() != 1) {
-            throw MALFORMED.because(Multistatus.name(parent) + " must contain exactly one element");
+            throw MALFORMED.because(PropertyNames.of(parent) + " must contain exactly one element");
         }
         return children.get(0);
     }
 
     private static void requireOnly(Element parent, String... names) {
         for (Element child : Xml.children(parent)) {
-            if (!List.of(names).contains(Multistatus.name(child))) {
+            if (!List.of(names).contains(PropertyNames.of(child))) {
                 throw unknown(child);
             }
         }
@@ -184,6 +186,6 @@ final class SearchBody {
 
     private static ProblemException unknown(Element element) {
         return MALFORMED.because("this server cannot search with this use of "
-                + (Multistatus.name(element) + " " + property(element)).strip());
+                + (PropertyNames.of(element) + " " + property(element)).strip());
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
+import apidrive.api.dav.Multistatus;
 import apidrive.common.gate.RequestClass;
 import apidrive.directory.features.search.Search;
 import apidrive.directory.features.search.TreeQuery;

@@ -11,11 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.api.dav.DavUrls;
+import apidrive.api.dav.Multistatus;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
 import apidrive.common.sql.Database;
 import apidrive.common.tree.StoredObject;
-import apidrive.common.xml.XmlElement;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.files.trash.Trash;
@@ -27,7 +27,6 @@ import apidrive.drive.preview.Thumbnails;
 import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.HttpDate;
-import apidrive.legacy.cloudstrype.Route;
 import com.google.common.collect.Iterables;
 
 /**
@@ -69,7 +68,7 @@ public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted
 
     private Answer list(TreeRequest request) throws IOException {
         Multistatus wanted = Multistatus.ofPropfind(request.http());
-        Iterable<Deleted> items = Multistatus.wantsChildren(request.http()) ? all(request) : List.of();
+        Iterable<Deleted> items = Listings.wantsChildren(request.http()) ? all(request) : List.of();
         return Multistatus.answer(request.http(), output -> {
             output.add(wanted.folder(urls(request, "trash").href("")));
             for (Deleted item : items) {
@@ -79,7 +78,7 @@ public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted
     }
 
     private Answer describe(TreeRequest request, Deleted item) throws IOException {
-        if (item.version().isEmpty() && Multistatus.wantsChildren(request.http())) {
+        if (item.version().isEmpty() && Listings.wantsChildren(request.http())) {
             throw FORBIDDEN.because("restore this folder to see what it contains");
         }
         return Multistatus.answer(response(request, Multistatus.ofPropfind(request.http()), item));
@@ -115,7 +114,7 @@ public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted
         Optional<StoredObject> file = deleted.version().map(FileVersion::object);
         String href = urls(request, "trash").href(item.number() + "-" + path.space() + (path.isFolder() ? "/" : ""));
         return wanted.response(href, name -> switch (name) {
-            case "d:resourcetype" -> Optional.of(path.isFolder() ? XmlElement.of("d:collection") : "");
+            case "d:resourcetype" -> Optional.of(Multistatus.resourceType(path.isFolder()));
             case "d:getlastmodified" -> Optional.of(HttpDate.of(item.deletedAt()));
             case "d:getcontentlength" -> file.map(StoredObject::size);
             case "d:getcontenttype" -> file.map(object -> object.label().mediaType());

@@ -9,6 +9,7 @@ import java.util.Map;
 import apidrive.api.dav.Checksums;
 import apidrive.api.dav.DavMethods;
 import apidrive.api.dav.DavRequest;
+import apidrive.api.dav.Multistatus;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
 import apidrive.common.sql.Database;

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import apidrive.api.dav.Checksums;
 import apidrive.api.dav.DavMethods;
 import apidrive.api.dav.DavRequest;
+import apidrive.api.dav.Multistatus;
 import apidrive.api.dav.PutBody;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
@@ -145,13 +146,14 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
         Multistatus wanted = Multistatus.ofPropfind(request.http());
         Multipart upload = uploads.get(name, request.tree().caller());
         admitParts(upload, request);
-        List<NamedPart> parts = Multistatus.wantsChildren(request.http()) ? uploads.list(upload) : List.of();
+        List<NamedPart> parts = Listings.wantsChildren(request.http()) ? uploads.list(upload) : List.of();
         String href = request.call().root() + UPLOADS + "/" + request.tree().caller().name() + "/"
                 + FileUrl.encoded(name) + "/";
         return Multistatus.answer(request.http(), output -> {
             output.add(wanted.folder(href));
             for (NamedPart part : parts) {
-                Map<String, Object> values = Map.of("d:resourcetype", "", "d:getcontentlength", part.size());
+                Map<String, Object> values =
+                        Map.of("d:resourcetype", Multistatus.resourceType(false), "d:getcontentlength", part.size());
                 output.add(wanted.response(href + part.name(), key -> Optional.ofNullable(values.get(key))));
             }
         });
