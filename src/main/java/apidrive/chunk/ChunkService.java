@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.batch.GroupCommit;
-import apidrive.common.batch.ReadBatcher;
 import apidrive.common.wire.ChunkId;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -30,6 +29,7 @@ import io.micrometer.core.instrument.Timer;
 /** Stores, retrieves and renews chunks for clients, and stores and returns copies for peers. Thread-safe. */
 public final class ChunkService implements LocalChunks, AutoCloseable {
     private static final int GOOD_BATCH = 8;  // chunks in a transaction
+    private static final Duration MAX_READ_WAIT = Duration.ofSeconds(5);  // only a database that hangs takes so long
 
     /**
      * The service's limits. {@code queue} and {@code maxWait} apply to writes; {@code others} limits concurrent
@@ -46,7 +46,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     private final Lease lease;
     private final Limits limits;
     private final GroupCommit<Put, PutResult> commits;
-    private final ReadBatcher<ChunkId, GetResult> reads;
+    private final SharedReads reads;
     private final Bulkhead bulkhead;
     private final ChunkCache cache;
     private final LeaseRenewals renewals;
@@ -68,8 +68,8 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         this.commits = new GroupCommit<>("store", puts -> store.put(puts, lease.from(clock.instant())),
                 new GroupCommit.Limits(ChunkStore.MAX_PUT, GOOD_BATCH, limits.writers()), limits.queue(),
                 limits.maxWait());
-        this.reads = new ReadBatcher<>(ids -> store.get(ids, clock.instant()), ChunkStore.MAX_GET, limits.readers(),
-                limits.readQueue());
+        this.reads = new SharedReads(ids -> store.get(ids, clock.instant()), limits.readers(), limits.readQueue(),
+                MAX_READ_WAIT);
         this.bulkhead = new Bulkhead(limits.others(), "too many retrievals are waiting for the database");
         this.cache = new ChunkCache(limits.cacheBytes());
         this.renewals = new LeaseRenewals(store, lease, clock);
@@ -103,22 +103,14 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
     }
 
     /**
-     * Returns a chunk to a client after verifying its bytes, and renews its lease. Throws CHUNK_DAMAGED, BUSY, or
-     * CHUNK_NOT_FOUND if it is unknown or has expired.
+     * Returns a chunk to a client after verifying its bytes, and renews its lease; empty if it is unknown or its lease
+     * has ended. Throws CHUNK_DAMAGED or BUSY.
      */
-    public StoredChunk retrieve(ChunkId id) {
-        return find(id).orElseThrow(() -> ChunkProblems.of(CHUNK_NOT_FOUND, id));
-    }
-
-    /** Returns a chunk like {@link #retrieve(ChunkId)}; empty if it is unknown or its lease has ended. */
     public Optional<StoredChunk> find(ChunkId id) {
         return Optional.ofNullable(read(List.of(id)).get(id)).map(result -> result.orThrow(id));
     }
 
-    /**
-     * Retrieves at most {@link ChunkStore#MAX_GET} chunks like {@link #retrieve(ChunkId)}, with a result for each.
-     * Throws BUSY.
-     */
+    /** Reads at most {@link ChunkStore#MAX_GET} chunks like {@link #find}, with a result for each. Throws BUSY. */
     public Map<ChunkId, GetResult> retrieve(Collection<ChunkId> ids) {
         Map<ChunkId, GetResult> results = read(ids);
         ids.forEach(id -> results.putIfAbsent(id, GetResult.refused(CHUNK_NOT_FOUND)));

@@ -3,6 +3,7 @@ package apidrive.chunk;
 import static apidrive.chunk.ChunkStoreContract.MONTH;
 import static apidrive.chunk.ChunkStoreContract.NOON;
 import static apidrive.chunk.ChunkStoreContract.chunk;
+import static apidrive.chunk.ChunkStoreContract.peerCopy;
 import static apidrive.chunk.ChunkStoreContract.puts;
 import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.CHUNK_BLOCKED;
@@ -52,7 +53,7 @@ class ChunkServiceTest {
     @Test
     void times_writes_of_clients_but_not_repair_copies() {
         service.store(clientPut("a")).join();
-        service.store(Put.copy(chunk("b"), 3, END, Set.of())).join();
+        service.store(peerCopy(chunk("b"), 3, END, Set.of())).join();
 
         assertThat(metrics.get("apidrive.store").timer().count()).isEqualTo(1);
     }
@@ -62,7 +63,7 @@ class ChunkServiceTest {
         NodeId node = new NodeId(new UUID(1, 1));
         service.store(Put.leased(chunk("b"), 5, List.of(node))).join();
 
-        assertThat(service.retrieve(chunk("b").id()).copies()).isEqualTo(5);
+        assertThat(service.find(chunk("b").id()).orElseThrow().copies()).isEqualTo(5);
         assertThat(heals.claim(END, 10, Duration.ZERO)).extracting(HealQueue.Task::hint)
                 .containsExactly(new HealQueue.Hint(chunk("b").id(), node, Set.of()));
     }
@@ -73,8 +74,8 @@ class ChunkServiceTest {
         store.hold();
         CompletableFuture<PutResult> user = service.store(clientPut("a user's"));
         store.awaitPut();
-        List<CompletableFuture<PutResult>> kept = Stream.of(Put.copy(chunk("a"), 3, END.minusSeconds(9), Set.of()),
-                Put.copy(chunk("blocked"), 3, END, Set.of()), Put.copy(chunk("over"), 3, NOON, Set.of()))
+        List<CompletableFuture<PutResult>> kept = Stream.of(peerCopy(chunk("a"), 3, END.minusSeconds(9), Set.of()),
+                peerCopy(chunk("blocked"), 3, END, Set.of()), peerCopy(chunk("over"), 3, NOON, Set.of()))
                 .map(service::store).toList();
         store.letAllThrough();
 
@@ -91,7 +92,7 @@ class ChunkServiceTest {
         service.store(clientPut("a user's"));
         store.awaitPut();
         List<CompletableFuture<PutResult>> kept = IntStream.range(0, 66)
-                .mapToObj(i -> service.store(Put.copy(chunk("copy " + i), 3, END, Set.of()))).toList();
+                .mapToObj(i -> service.store(peerCopy(chunk("copy " + i), 3, END, Set.of()))).toList();
 
         assertThat(kept.subList(64, 66)).allSatisfy(one -> assertThatThrownBy(one::join).cause()
                 .isInstanceOfSatisfying(ProblemException.class, busy -> assertThat(busy.problem()).isEqualTo(BUSY)));
@@ -111,7 +112,7 @@ class ChunkServiceTest {
 
         assertThat(store.gets()).as("ids read again each time").containsExactly(2, 2);
         service.renewals().step(now);
-        assertThat(service.retrieve(A).leasedUntil()).isEqualTo(now.plus(MONTH.lifetime()));
+        assertThat(service.find(A).orElseThrow().leasedUntil()).isEqualTo(now.plus(MONTH.lifetime()));
         assertThat(service.copies(List.of(A)).get(A).stored().leasedUntil()).as("peers see renewals by clients")
                 .isEqualTo(now.plus(MONTH.lifetime()));
         assertThat(memory.find(List.of(A), now).get(0).leasedUntil()).isEqualTo(END);
@@ -125,9 +126,10 @@ class ChunkServiceTest {
         service.merge(List.of(new InventoryEntry(A, 7, END.plusSeconds(60)),
                 new InventoryEntry(chunk("b").id(), 1, END.plus(Duration.ofDays(900)))));
 
-        assertThat(service.retrieve(A)).extracting(StoredChunk::copies, StoredChunk::leasedUntil)
+        assertThat(service.find(A).orElseThrow()).extracting(StoredChunk::copies, StoredChunk::leasedUntil)
                 .containsExactly(7, END.plusSeconds(60));
-        assertThat(service.retrieve(chunk("b").id())).extracting(StoredChunk::copies, StoredChunk::leasedUntil)
+        assertThat(service.find(chunk("b").id()).orElseThrow())
+                .extracting(StoredChunk::copies, StoredChunk::leasedUntil)
                 .containsExactly(3, now.plus(MONTH.lifetime()));
         assertThat(memory.find(List.of(A, chunk("b").id()), now)).extracting(InventoryEntry::leasedUntil)
                 .containsExactly(END.plusSeconds(60), now.plus(MONTH.lifetime()));
@@ -147,7 +149,7 @@ class ChunkServiceTest {
     @Test
     void neither_stores_nor_serves_a_chunk_while_blocked() {
         service.store(clientPut("a")).join();
-        service.retrieve(A);
+        service.find(A).orElseThrow();
         blocks.change(A, true, NOON);
 
         assertThat(service.store(List.of(clientPut("a"), clientPut("b"))).stream().map(CompletableFuture::join)
@@ -164,7 +166,7 @@ class ChunkServiceTest {
     @Test
     void a_released_chunk_can_no_longer_be_read() {
         service.store(clientPut("a")).join();
-        service.retrieve(A);
+        service.find(A).orElseThrow();
 
         assertThat(service.release(memory.find(List.of(A), NOON))).isEqualTo(1);
         assertThat(service.find(A)).isEmpty();

@@ -51,6 +51,11 @@ public abstract class ChunkStoreContract {
         return Chunk.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** A copy that a peer sends. */
+    public static Put peerCopy(Chunk chunk, int copies, Instant leasedUntil, Set<UUID> pins) {
+        return new Put(chunk, copies, false, leasedUntil, List.of(), pins, Optional.empty(), Set.of());
+    }
+
     /** Returns a client's put for each chunk. */
     public static List<Put> puts(Chunk... chunks) {
         return puts(List.of(chunks));
@@ -227,8 +232,8 @@ public abstract class ChunkStoreContract {
     void a_copy_brings_its_copy_count_and_a_capped_lease(int slots) {
         chunks = emptyStore(slots);
         Instant end = NOON.plus(Duration.ofDays(11));
-        List<PutResult> results = chunks.put(List.of(Put.copy(chunk("own"), 5, end, Set.of()),
-                Put.copy(chunk("too long"), 1, NOON.plus(Duration.ofDays(900)), Set.of())), MONTH.from(NOON));
+        List<PutResult> results = chunks.put(List.of(peerCopy(chunk("own"), 5, end, Set.of()),
+                peerCopy(chunk("too long"), 1, NOON.plus(Duration.ofDays(900)), Set.of())), MONTH.from(NOON));
 
         assertThat(results).containsExactly(PutResult.stored(end), PutResult.stored(NOON.plus(MONTH.lifetime())));
         StoredChunk own = get(chunks, chunk("own").id(), end.minusMillis(1)).orElseThrow();
@@ -241,12 +246,12 @@ public abstract class ChunkStoreContract {
 
     @Test
     void refuses_a_copy_whose_lease_has_expired() {
-        List<PutResult> results = chunks.put(List.of(Put.copy(chunk("over"), 3, NOON, Set.of()),
-                Put.copy(chunk("alive"), 3, NOON.plusSeconds(1), Set.of())), MONTH.from(NOON));
+        List<PutResult> results = chunks.put(List.of(peerCopy(chunk("over"), 3, NOON, Set.of()),
+                peerCopy(chunk("alive"), 3, NOON.plusSeconds(1), Set.of())), MONTH.from(NOON));
 
         assertThat(results.get(0).refusal()).contains(CHUNK_NOT_FOUND);
         assertThat(results.get(1).refusal()).isEmpty();
-        assertThat(chunks.put(List.of(Put.copy(chunk("over"), 3, Instant.EPOCH, Set.of())), MONTH.from(NOON))
+        assertThat(chunks.put(List.of(peerCopy(chunk("over"), 3, Instant.EPOCH, Set.of())), MONTH.from(NOON))
                 .get(0).refusal())
                 .contains(CHUNK_NOT_FOUND);
         assertThat(chunks.slots().used()).isEqualTo(1);
@@ -257,10 +262,10 @@ public abstract class ChunkStoreContract {
     void a_second_copy_only_raises_lease_and_copy_count(int slots) {
         chunks = emptyStore(slots);
         Instant middle = NOON.plus(Duration.ofDays(10));
-        chunks.put(List.of(Put.copy(chunk("a"), 3, middle, Set.of()), Put.copy(chunk("b"), 3, middle, Set.of())),
+        chunks.put(List.of(peerCopy(chunk("a"), 3, middle, Set.of()), peerCopy(chunk("b"), 3, middle, Set.of())),
                 MONTH.from(NOON));
-        List<PutResult> results = chunks.put(List.of(Put.copy(chunk("a"), 2, middle.plusSeconds(1), Set.of()),
-                Put.copy(chunk("b"), 4, middle.minusSeconds(1), Set.of())), MONTH.from(NOON));
+        List<PutResult> results = chunks.put(List.of(peerCopy(chunk("a"), 2, middle.plusSeconds(1), Set.of()),
+                peerCopy(chunk("b"), 4, middle.minusSeconds(1), Set.of())), MONTH.from(NOON));
 
         assertThat(results).containsExactly(PutResult.stored(middle.plusSeconds(1)), PutResult.stored(middle));
         assertThat(get(chunks, chunk("a").id(), NOON).orElseThrow().copies()).isEqualTo(3);
@@ -287,9 +292,9 @@ public abstract class ChunkStoreContract {
         put(chunk("known"), NOON);
         List<Put> mixed = new ArrayList<>(puts(chunk("a user's"), chunk("known"), chunk("both's")));
         for (int day = 1; day <= 6; day++) {
-            mixed.add(Put.copy(chunk("day " + day), 2, NOON.plus(Duration.ofDays(4 * day)), Set.of()));
+            mixed.add(peerCopy(chunk("day " + day), 2, NOON.plus(Duration.ofDays(4 * day)), Set.of()));
         }
-        mixed.add(Put.copy(chunk("both's"), 7, NOON.plus(Duration.ofDays(2)), Set.of()));
+        mixed.add(peerCopy(chunk("both's"), 7, NOON.plus(Duration.ofDays(2)), Set.of()));
         List<PutResult> results = chunks.put(mixed, MONTH.from(NOON));
 
         assertThat(results).extracting(PutResult::refusal).allMatch(Optional::isEmpty);

@@ -4,6 +4,7 @@ import static apidrive.chunk.ChunkStoreContract.MONTH;
 import static apidrive.chunk.ChunkStoreContract.NOON;
 import static apidrive.chunk.ChunkStoreContract.chunk;
 import static apidrive.chunk.ChunkStoreContract.get;
+import static apidrive.chunk.ChunkStoreContract.peerCopy;
 import static apidrive.chunk.ChunkStoreContract.puts;
 import static apidrive.common.problem.Problem.CHUNK_DAMAGED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -95,8 +96,8 @@ class DamageTest {
     void a_copy_repairs_damage_without_shortening_the_lease(Damage damage) {
         database.execute(damage.sql.formatted(DAMAGED.id()));
         assertDamaged(() -> get(store, DAMAGED.id(), LATER));
-        PutResult repaired = store.put(List.of(Put.copy(DAMAGED, 5, LATER.plusSeconds(60), Set.of()),
-                Put.copy(INTACT, 3, LATER.plusSeconds(60), Set.of())), MONTH.from(LATER)).get(0);
+        PutResult repaired = store.put(List.of(peerCopy(DAMAGED, 5, LATER.plusSeconds(60), Set.of()),
+                peerCopy(INTACT, 3, LATER.plusSeconds(60), Set.of())), MONTH.from(LATER)).get(0);
 
         assertThat(repaired).isEqualTo(PutResult.stored(NOON.plus(MONTH.lifetime())));
         StoredChunk found = get(store, DAMAGED.id(), LATER).orElseThrow();
@@ -125,11 +126,11 @@ class DamageTest {
         try (ChunkService service = new ChunkService(store, new PostgresInventory(new Database(database.runner())),
                 new MemoryBlockList(), () -> NOON, MONTH,
                 new ChunkService.Limits(1, 64, Duration.ofSeconds(5), 1, 1, 64, 1_000_000), metrics)) {
-            service.retrieve(INTACT.id());
+            service.find(INTACT.id()).orElseThrow();
             database.execute("UPDATE apidrive.chunk_data SET data = '\\x00'");
 
-            assertThat(service.retrieve(INTACT.id()).chunk().data()).isEqualTo(INTACT.data());
-            assertDamaged(() -> service.retrieve(DAMAGED.id()));
+            assertThat(service.find(INTACT.id()).orElseThrow().chunk().data()).isEqualTo(INTACT.data());
+            assertDamaged(() -> service.find(DAMAGED.id()).orElseThrow());
             assertThat(metrics.get("apidrive.chunks.damaged").counter().count()).isEqualTo(1);
         }
     }

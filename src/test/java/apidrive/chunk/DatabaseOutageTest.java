@@ -68,14 +68,14 @@ class DatabaseOutageTest {
             assertThatThrownBy(() -> waiting.get()).cause().isInstanceOfSatisfying(
                     SqlFailure.class, failure -> assertThat(failure.isOutage()).isTrue());
         }
-        assertThatThrownBy(() -> chunks.retrieve(chunk("before").id())).isInstanceOfSatisfying(
+        assertThatThrownBy(() -> chunks.find(chunk("before").id()).orElseThrow()).isInstanceOfSatisfying(
                 SqlFailure.class, failure -> assertThat(failure.isOutage()).isTrue());
         endOutage();
 
         // the pool finds its dead connections
         Awaitility.await().until(() -> store("after").handle((kept, failure) -> failure == null).join());
-        assertThat(chunks.retrieve(chunk("before").id()).chunk().data()).isEqualTo(chunk("before").data());
-        assertThat(chunks.retrieve(chunk("after").id()).chunk().data()).isEqualTo(chunk("after").data());
+        assertThat(chunks.find(chunk("before").id()).orElseThrow().chunk().data()).isEqualTo(chunk("before").data());
+        assertThat(chunks.find(chunk("after").id()).orElseThrow().chunk().data()).isEqualTo(chunk("after").data());
         assertThat(chunks.slots().used()).isEqualTo(2);
         assertThat(chunks.waiting()).isZero();
     }

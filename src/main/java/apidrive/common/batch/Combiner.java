@@ -16,8 +16,8 @@ import com.google.common.base.Suppliers;
 
 /**
  * Lets concurrent requests with the same key share a transaction, which the thread of one of them runs while the
- * others wait (flat combining: Hendler et al., SPAA 2010). A request waits only while half of the processors run
- * transactions of its key. Unlike a {@link GroupCommit}, this has no threads of its own, so a key whose transaction is
+ * others wait (flat combining: Hendler et al., SPAA 2010). A request waits only while enough transactions of its key
+ * are running. Unlike a {@link GroupCommit}, this has no threads of its own, so a key whose transaction is
  * blocked delays no other key. Thread-safe.
  *
  * @param <R> a request, which also receives its result
@@ -49,6 +49,8 @@ public final class Combiner<R> {
     private final Map<Object, Line<R>> lines = new HashMap<>();
 
     /**
+     * Lets as many transactions of one key begin without waiting as there are pairs of processors.
+     *
      * @param maxSize the most that the sizes of the requests of one transaction add up to
      * @param maxWait after this time, a request no longer waits for the running transactions, and begins another
      */
@@ -90,7 +92,7 @@ public final class Combiner<R> {
             Line<R> line = lines.computeIfAbsent(key, any -> new Line<>());
             line.waiting.add(own);
             long leftNanos = maxWait.toNanos();
-            while (!own.isTaken && line.running >= parallelism && line.waiting.size() < maxSize && leftNanos > 0) {
+            while (!own.isTaken && !mayBegin(line, own) && leftNanos > 0) {
                 leftNanos = await(own, leftNanos);
             }
             if (own.isTaken) {
@@ -107,6 +109,14 @@ public final class Combiner<R> {
         }
     }
 
+    /** A request begins a transaction only if that serves the first in the line, so that none is passed over. */
+    private boolean mayBegin(Line<R> line, Waiter<R> own) {
+        Waiter<R> first = line.waiting.element();
+        boolean servesFirst = first == own || first.size + own.size <= maxSize;
+        return servesFirst && (line.running < parallelism || line.waiting.size() >= maxSize);
+    }
+
+    @SuppressWarnings("WaitNotInLoop")  // the caller has the loop
     private long await(Waiter<R> own, long nanos) {
         try {
             return own.changed.awaitNanos(nanos);

@@ -88,25 +88,11 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     }
 
     /**
-     * Adds a write. The future completes after the transaction was committed, or fails with a {@link ProblemException}
-     * or the failure of the database. Throws BUSY if the queue is full.
+     * Adds writes, in one transaction if possible. Each future completes after the commit, or fails with a
+     * {@link ProblemException} or the failure of the database. It fails with BUSY at once if the queue is full.
      */
-    public synchronized CompletableFuture<R> submit(W write) {
-        CompletableFuture<R> result = add(write);
-        wakeWriter();
-        return result;
-    }
-
-    /** Adds several writes, in one transaction if possible. If the queue is full, their futures fail. */
     public synchronized List<CompletableFuture<R>> submit(List<W> writes) {
-        List<CompletableFuture<R>> results = new ArrayList<>();
-        for (W write : writes) {
-            try {
-                results.add(add(write));
-            } catch (ProblemException busy) {
-                results.add(CompletableFuture.failedFuture(busy));
-            }
-        }
+        List<CompletableFuture<R>> results = writes.stream().map(this::add).toList();
         wakeWriter();
         return results;
     }
@@ -143,7 +129,8 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     private CompletableFuture<R> add(W write) {
         QueuedWrite<W, R> waiting = new QueuedWrite<>(write, clock.getAsLong(), new CompletableFuture<>());
         if (stopping || !queue.offer(waiting)) {
-            throw busy(stopping ? "the node is stopping" : "too many writes are waiting");
+            waiting.result().completeExceptionally(
+                    busy(stopping ? "the node is stopping" : "too many writes are waiting"));
         }
         return waiting.result();
     }

@@ -70,7 +70,7 @@ class PartitionSweeperTest {
             long partition = partitionOf("read");
             now = NOON.plus(Duration.ofDays(29));
             sweepAll(store);
-            assertThat(service.retrieve(chunk("read").id()).chunk().data()).isEqualTo(chunk("read").data());
+            assertThat(service.find(chunk("read").id()).orElseThrow().chunk().data()).isEqualTo(chunk("read").data());
             service.renewals().step(now);
 
             now = NOON.plus(Duration.ofDays(31));
@@ -79,7 +79,7 @@ class PartitionSweeperTest {
 
             assertThat(tables("chunk_data_" + partition)).isZero();
             assertThat(service.slots()).isEqualTo(new Slots(SLOTS, 1));
-            assertThat(service.retrieve(chunk("read").id()).chunk().data()).isEqualTo(chunk("read").data());
+            assertThat(service.find(chunk("read").id()).orElseThrow().chunk().data()).isEqualTo(chunk("read").data());
             assertThat(service.find(chunk("unread 1").id())).isEmpty();
             assertThat(put("a fifth").refusal()).isEmpty();
         }

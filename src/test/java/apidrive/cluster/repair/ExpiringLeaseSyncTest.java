@@ -1,5 +1,6 @@
 package apidrive.cluster.repair;
 
+import static apidrive.chunk.ChunkStoreContract.peerCopy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
@@ -16,7 +17,6 @@ import apidrive.chunk.ChunkService;
 import apidrive.chunk.Lease;
 import apidrive.chunk.MemoryBlockList;
 import apidrive.chunk.MemoryChunkStore;
-import apidrive.chunk.Put;
 import apidrive.cluster.replication.MemoryHealQueue;
 import apidrive.cluster.replication.SmallNetwork;
 import apidrive.cluster.replication.replica.LeaseInfo;
@@ -54,7 +54,7 @@ class ExpiringLeaseSyncTest {
     @Test
     void sends_a_late_renewal_to_every_replica_once() {
         storeCopy(Duration.ofDays(2));
-        service.retrieve(CHUNK.id());
+        service.find(CHUNK.id()).orElseThrow();
         service.renewals().step(NOON);
         sync.send(NOON);
 
@@ -80,7 +80,7 @@ class ExpiringLeaseSyncTest {
         replicaStore.fetch(List.of(CHUNK.id()), true);
         sync.send(NOON);
         storeCopy(Duration.ofDays(4));
-        service.retrieve(CHUNK.id());
+        service.find(CHUNK.id()).orElseThrow();
         service.renewals().step(NOON);
         sync.send(NOON);
 
@@ -102,7 +102,7 @@ class ExpiringLeaseSyncTest {
     }
 
     private void storeCopy(Duration left) {
-        assertThat(service.store(Put.copy(CHUNK, 3, NOON.plus(left), Set.of())).join().refusal()).isEmpty();
+        assertThat(service.store(peerCopy(CHUNK, 3, NOON.plus(left), Set.of())).join().refusal()).isEmpty();
     }
 
     private ReplicaStore replicaStore(NodeId node) {

@@ -31,6 +31,20 @@ class CombinerTest {
     }
 
     @Test
+    void small_writes_do_not_overtake_a_large_one_when_the_line_is_full() throws InterruptedException {
+        Combiner<String> combiner = new Combiner<>(3, Duration.ofHours(1), 1);
+        List<Thread> writers = List.of(start(combiner, "slow", 1), start(combiner, "large", 3),
+                start(combiner, "a", 1), start(combiner, "b", 1));
+
+        slowCommit.complete(null);
+
+        for (Thread writer : writers) {
+            writer.join();
+        }
+        assertThat(batches).containsExactly(List.of("slow"), List.of("large"), List.of("a", "b"));
+    }
+
+    @Test
     void a_blocked_transaction_delays_no_other_key() {
         Combiner<String> combiner = new Combiner<>(10, Duration.ofHours(1), 1);
         start(combiner, "slow", 1);

@@ -25,7 +25,6 @@ import apidrive.chunk.PutResult;
 import apidrive.chunk.StoredChunk;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +47,7 @@ class GroupCommitTest {
     void a_chunk_is_acknowledged_after_its_commit_and_not_before() throws Exception {
         start(1, 64, LONG_WAIT);
         store.hold();
-        CompletableFuture<PutResult> stored = commits.submit(put(chunk("one")));
+        CompletableFuture<PutResult> stored = submit(chunk("one"));
         store.awaitPut();
         assertThat(stored).isNotDone();
 
@@ -62,9 +61,9 @@ class GroupCommitTest {
         start(1, 200, LONG_WAIT);
         store.hold();
         List<CompletableFuture<PutResult>> stored = new ArrayList<>();
-        stored.add(commits.submit(put(chunk("first"))));
+        stored.add(submit(chunk("first")));
         store.awaitPut();
-        IntStream.range(0, 100).forEach(number -> stored.add(commits.submit(put(chunk("later " + number)))));
+        IntStream.range(0, 100).forEach(number -> stored.add(submit(chunk("later " + number))));
         store.letAllThrough();
         awaitAll(stored);
 
@@ -76,12 +75,12 @@ class GroupCommitTest {
     void starts_a_second_transaction_once_four_chunks_wait() throws Exception {
         start(3, 64, LONG_WAIT);
         store.hold();
-        List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(commits.submit(put(chunk("first")))));
+        List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(submit(chunk("first"))));
         store.awaitPut();
-        IntStream.range(0, 4).forEach(number -> stored.add(commits.submit(put(chunk("beside " + number)))));
+        IntStream.range(0, 4).forEach(number -> stored.add(submit(chunk("beside " + number))));
         store.awaitPut();
         IntStream.range(0, 15)
-                .forEach(number -> stored.add(commits.submit(put(chunk("too few for a third " + number)))));
+                .forEach(number -> stored.add(submit(chunk("too few for a third " + number))));
         assertThat(commits.waiting()).isEqualTo(15);
 
         store.letAllThrough();
@@ -93,14 +92,14 @@ class GroupCommitTest {
     void waits_for_as_many_writers_as_were_recently_active() throws Exception {
         start(2, 64, LONG_WAIT, nanos::get);
         store.hold();
-        List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(commits.submit(put(chunk("first")))));
+        List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(submit(chunk("first"))));
         store.awaitPut();
         stored.addAll(commits.submit(List.of(put(chunk("second")), put(chunk("third")))));
         store.letThrough(1);
         stored.get(0).get();
         await().during(Duration.ofMillis(200)).until(() -> commits.waiting() == 2);
 
-        stored.add(commits.submit(put(chunk("fourth"))));
+        stored.add(submit(chunk("fourth")));
         store.letAllThrough();
         awaitAll(stored);
         assertThat(store.puts()).containsExactly(1, 3);
@@ -110,7 +109,7 @@ class GroupCommitTest {
     void waits_only_briefly_for_more_writers() throws Exception {
         start(2, 64, LONG_WAIT);
         store.hold();
-        List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(commits.submit(put(chunk("first")))));
+        List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(submit(chunk("first"))));
         store.awaitPut();
         stored.addAll(commits.submit(List.of(put(chunk("second")), put(chunk("third")))));
         store.letAllThrough();
@@ -123,7 +122,7 @@ class GroupCommitTest {
     void waits_longer_for_more_writers_after_slow_transactions() throws Exception {
         start(2, 64, LONG_WAIT, nanos::get);
         store.hold();
-        List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(commits.submit(put(chunk("first")))));
+        List<CompletableFuture<PutResult>> stored = new ArrayList<>(List.of(submit(chunk("first"))));
         store.awaitPut();
         stored.addAll(commits.submit(List.of(put(chunk("second")), put(chunk("third")))));
         advanceMillis(100);
@@ -142,7 +141,7 @@ class GroupCommitTest {
     void a_single_writer_never_waits_for_others() throws Exception {
         start(2, 64, LONG_WAIT, nanos::get);
         for (int number = 0; number < 3; number++) {
-            awaitAll(List.of(commits.submit(put(chunk("alone " + number)))));
+            awaitAll(List.of(submit(chunk("alone " + number))));
         }
 
         assertThat(store.puts()).containsExactly(1, 1, 1);
@@ -160,7 +159,7 @@ class GroupCommitTest {
     void refuses_only_the_chunks_that_overflow_the_queue() throws Exception {
         start(1, 2, LONG_WAIT);
         store.hold();
-        commits.submit(put(chunk("being written")));
+        submit(chunk("being written"));
         store.awaitPut();
         List<CompletableFuture<PutResult>> together = commits.submit(
                 List.of(put(chunk("waits 1")), put(chunk("waits 2")), put(chunk("one too many"))));
@@ -175,20 +174,20 @@ class GroupCommitTest {
     void a_full_queue_refuses_the_next_chunk_at_once() {
         start(1, 2, LONG_WAIT);
         store.hold();
-        commits.submit(put(chunk("being written")));
+        submit(chunk("being written"));
         store.awaitPut();
-        commits.submit(put(chunk("waits 1")));
-        commits.submit(put(chunk("waits 2")));
+        submit(chunk("waits 1"));
+        submit(chunk("waits 2"));
 
         assertThat(commits.waiting()).isEqualTo(2);
         assertThat(commits.capacity()).isEqualTo(2);
-        assertBusy(() -> commits.submit(put(chunk("one too many"))));
+        assertBusy(submit(chunk("one too many")));
     }
 
     @Test
     void refuses_a_chunk_that_waited_too_long() {
         start(1, 64, Duration.ofNanos(1));
-        CompletableFuture<PutResult> late = commits.submit(put(chunk("late")));
+        CompletableFuture<PutResult> late = submit(chunk("late"));
 
         assertThatThrownBy(() -> late.get()).cause()
                 .isInstanceOfSatisfying(ProblemException.class, failure -> {
@@ -204,11 +203,11 @@ class GroupCommitTest {
         memory.overwrite(chunk("taken").id(),
                 new StoredChunk(chunk("other bytes"), 3, NOON.plus(MONTH.lifetime()), false));
         store.hold();
-        commits.submit(put(chunk("first")));
+        submit(chunk("first"));
         store.awaitPut();
-        CompletableFuture<PutResult> before = commits.submit(put(chunk("before")));
-        CompletableFuture<PutResult> taken = commits.submit(put(chunk("taken")));
-        CompletableFuture<PutResult> after = commits.submit(put(chunk("after")));
+        CompletableFuture<PutResult> before = submit(chunk("before"));
+        CompletableFuture<PutResult> taken = submit(chunk("taken"));
+        CompletableFuture<PutResult> after = submit(chunk("after"));
         store.letAllThrough();
 
         assertThat(before.get().refusal()).isEmpty();
@@ -220,12 +219,24 @@ class GroupCommitTest {
     void closing_stores_waiting_chunks_and_refuses_new_ones() {
         start(2, 200, LONG_WAIT);
         List<CompletableFuture<PutResult>> stored = IntStream.range(0, 150)
-                .mapToObj(number -> commits.submit(put(chunk("waits " + number)))).toList();
+                .mapToObj(number -> submit(chunk("waits " + number))).toList();
         commits.close();
 
         assertThat(stored).allMatch(CompletableFuture::isDone);
         assertThat(memory.slots().used()).isEqualTo(150);
-        assertBusy(() -> commits.submit(put(chunk("after the end"))));
+        assertBusy(submit(chunk("after the end")));
+    }
+
+    private CompletableFuture<PutResult> submit(Chunk chunk) {
+        return commits.submit(List.of(put(chunk))).get(0);
+    }
+
+    private static void assertBusy(CompletableFuture<PutResult> refused) {
+        assertThat(refused).isCompletedExceptionally();
+        assertThatThrownBy(refused::join).cause().isInstanceOfSatisfying(ProblemException.class, failure -> {
+            assertThat(failure.problem()).isEqualTo(BUSY);
+            assertThat(failure.retryAfter()).isPresent();
+        });
     }
 
     private static Put put(Chunk chunk) {
@@ -243,11 +254,6 @@ class GroupCommitTest {
     private void start(int writers, int capacity, Duration maxWait, LongSupplier clock) {
         commits = new GroupCommit<>("store", puts -> store.put(puts, MONTH.from(NOON)),
                 new GroupCommit.Limits(ChunkStore.MAX_PUT, 4, writers), capacity, maxWait, clock);
-    }
-
-    private static void assertBusy(ThrowingCallable call) {
-        assertThatThrownBy(call).isInstanceOfSatisfying(ProblemException.class,
-                failure -> assertThat(failure.problem()).isEqualTo(BUSY));
     }
 
     private static void awaitAll(List<CompletableFuture<PutResult>> stored) throws Exception {

@@ -1,4 +1,4 @@
-package apidrive.common.batch;
+package apidrive.chunk;
 
 import static apidrive.chunk.ChunkStoreContract.MONTH;
 import static apidrive.chunk.ChunkStoreContract.NOON;
@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,23 +20,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
-import apidrive.chunk.BlockingChunkStore;
-import apidrive.chunk.ChunkStore;
-import apidrive.chunk.GetResult;
-import apidrive.chunk.MemoryChunkStore;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.ChunkId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class ReadBatcherTest {
+class SharedReadsTest {
     private static final int ALL = 1_000;
     private final MemoryChunkStore memory = new MemoryChunkStore(ALL);
     private final BlockingChunkStore store = new BlockingChunkStore(memory);
     private final ExecutorService clients = Executors.newCachedThreadPool();
-    private final ReadBatcher<ChunkId, GetResult> reads = new ReadBatcher<>(ids -> store.get(ids, NOON),
-            ChunkStore.MAX_GET, 1, 40);
+    private final SharedReads reads = new SharedReads(ids -> store.get(ids, NOON), 1, 40, Duration.ofHours(1));
 
     @BeforeEach
     void fill() {
