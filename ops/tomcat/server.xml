@@ -12,7 +12,7 @@
   <Service name="Catalina">
     <!-- For use behind nginx. Without a proxy, set the address to listen on.
          keepAliveTimeout: a proxy must close idle connections sooner than these 20 s; ops/nginx does after 15 s.
-         connectionTimeout: limits a pause in the header; after the header, APIDRIVE_TRANSFER_PAUSE applies.
+         connectionTimeout: limits a pause in the header; after the header, the node allows 10 minutes.
          bindOnInit: the port opens only when the WAR is ready; until then nginx uses another WAR.
          maxHttp...HeaderSize, maxHeaderCount: room for a long path and all metadata of a file, percent-encoded.
          maxConnections: with such a header a connection takes 0.5 MiB, so these fit into half of the 2 GiB of heap that

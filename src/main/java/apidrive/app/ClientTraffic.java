@@ -16,7 +16,7 @@ record ClientTraffic(ClientAddresses addresses, ClientLimits limits, UploadQuota
         ClientAddresses addresses = new ClientAddresses(config.clients().trustedProxies());
         ClientLimits limits = new ClientLimits(context.database(), config.clients().rateChunks());
         UploadQuota quota = new UploadQuota(context.database(), context.clock(), limits,
-                config.clients().ratePeriod());
+                config.timings().ratePeriod());
         return new ClientTraffic(addresses, limits, quota, new UploadRateLimit(addresses, quota),
                 new RequestMetrics(context.metrics()));
     }

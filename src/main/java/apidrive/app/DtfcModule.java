@@ -46,7 +46,7 @@ final class DtfcModule implements AutoCloseable {
         this.contents = new DtfcFiles(drives, tombstones, settings.permanentDeletes());
         UploadHandler uploads = new UploadHandler(drives, contents, new CopyRules(settings.copies()), authenticator);
         DownloadHandler downloads = new DownloadHandler(drives, storage.objects().responder(), parsers);
-        this.peers = new PeerReader(peerAddresses, PeerReader.Timeouts.DEFAULT, config.objects().maxBytes());
+        this.peers = new PeerReader(peerAddresses, PeerReader.Timeouts.DEFAULT, config.maxObjectBytes());
         PeerFetch peerFetch = new PeerFetch(new PeerList(settings.peerFile(), config.url(), peerAddresses), peers,
                 uploads, contents);
         this.protocol = new DtfcProtocol(uploads, downloads, peerFetch, contents, switches, isReady, settings,

@@ -45,10 +45,12 @@ final class MembershipModule implements AutoCloseable {
         this.signer = new RequestSigner(network.name(), network.partitionBits(), context.keys().network(), own.key(),
                 context.clock());
         this.client = new PeerClient(signer, addresses, tls(), context.metrics());
-        Profile profile = new Profile(config.url(), config.zone(), network.group(), config.chunks().slots(),
-                network.weight(), network.preferred(), AnnouncedState.ACTIVE, version);
-        this.membership = new Membership(network, store, own, profile, context.directory()::served, addresses,
-                client, load);
+        long slots = config.chunks().slots();
+        long weight = slots;  // so all nodes fill at the same pace
+        Profile profile = new Profile(config.url(), config.zone(), network.group(), slots, weight,
+                network.preferred(), AnnouncedState.ACTIVE, version);
+        this.membership = new Membership(network, config.timings().gossipPeriod(), store, own, profile,
+                context.directory()::served, addresses, client, load);
         this.view = new MemberClusterView(membership.id(), membership.table(), network.partitionBits(), isClosed(),
                 () -> membership.self().profile().declared(), () -> !hasUniqueIdentity());
     }

@@ -1,15 +1,11 @@
 package apidrive.app;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -26,6 +22,7 @@ import apidrive.api.pages.PageFilter;
 import apidrive.api.pages.StorageNodeFilter;
 import apidrive.backup.keys.TokenJoin;
 import apidrive.chunk.ClockJob;
+import apidrive.client.cli.Version;
 import apidrive.cluster.membership.member.LoadReport;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
@@ -72,10 +69,9 @@ import org.slf4j.LoggerFactory;
 /** A running node. Creates its modules from the bottom up, starts their jobs, and stops them. */
 public final class Node implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
-    private static final String BUILD = "/apidrive/build.properties";
     private static final String NODE_ID = "SELECT id FROM apidrive.node";
 
-    private final String version = readVersion();
+    private final String version = Version.ofBuild();
     private final NodeDatabase nodeDatabase;
     private final NodeSchemaJob schema;
     private final NodeContext context;
@@ -273,7 +269,7 @@ public final class Node implements AutoCloseable {
         }
         Threads.start("apidrive-warm-up", Digest::warmUp);
         if (config.settings().hasHifadhiDefaults()) {
-            LOG.info("SHARD_KEY is set, so the cache size, transfer limits and start page have Hifadhi's defaults");
+            LOG.info("SHARD_KEY is set, so the cache size and the start page have Hifadhi's defaults");
         }
         LOG.info("node started version={} url={} role={} slots={} lifetime={}", version, config.url(),
                 isFullNode ? "full" : "storage", config.chunks().slots(), config.chunks().lifetime());
@@ -334,7 +330,7 @@ public final class Node implements AutoCloseable {
         peerRoutes.addAll(health.routes());
         peerRoutes.addAll(stores.peerRoutes());
         if (network.isClosed()) {
-            peerRoutes.add(replication.copyReporter());
+            peerRoutes.add(replication.copyReporter().route());
         }
         peerRoutes.addAll(dumps.routes());
         peerRoutes.addAll(backup.peerRoutes());
@@ -351,7 +347,7 @@ public final class Node implements AutoCloseable {
                 PageFilter::wantsPage, access.authenticator(), traffic.metrics());
         List<Filter> all = new ArrayList<>();
         all.add(new GateFilter(new Gate(GateLimits.of(context.config()), context.metrics()),
-                context.config().clients().transfers(), traffic.addresses(), protocols::routeForGate,
+                context.config().timings(), traffic.addresses(), protocols::routeForGate,
                 protocols::refusal));
         all.add(new RequestScope());
         all.add(new AbortedResponseFilter(protocols::refusal));
@@ -389,15 +385,5 @@ public final class Node implements AutoCloseable {
     private LoadReport loadReport(NodeLoad load) {
         return new LoadReport(chunks.service().slots().used(), (float) load.score(),
                 (float) replication.statusCollector().share(), replication.release().isLowOnSpaceHere());
-    }
-
-    private static String readVersion() {
-        Properties build = new Properties();
-        try (InputStream file = Node.class.getResourceAsStream(BUILD)) {
-            build.load(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return build.getProperty("version");
     }
 }

@@ -16,8 +16,10 @@ import java.util.function.Supplier;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.config.Settings;
 import apidrive.common.job.Futures;
 import apidrive.common.sql.Outage;
+import apidrive.postgres.database.NodeDatabase;
 import com.google.common.base.Throwables;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.FilterRegistration;
@@ -64,10 +66,6 @@ public final class NodeListener implements ServletContextListener {
     NodeListener(Supplier<NodeConfig> config, Duration startTimeout) {
         this.config = config;
         this.startTimeout = startTimeout;
-    }
-
-    NodeFilter filter() {
-        return filter;
     }
 
     /** Returns null until the node has started. */
@@ -119,17 +117,22 @@ public final class NodeListener implements ServletContextListener {
     private void start(boolean isFailFast) {
         try {
             NodeConfig settings = config.get();
-            if (!settings.settings().ignoredVariables().isEmpty()) {
-                LOG.warn("These variables are ignored, because they are not settings of API Drive: {}",
-                        String.join(", ", settings.settings().ignoredVariables()));
-            }
-            node = isFailFast ? Node.start(settings, settings.postgres().startTimeout()) : startWithRetries(settings);
+            warnOfIgnored(settings.settings());
+            node = isFailFast ? Node.start(settings, NodeDatabase.START_WAIT) : startWithRetries(settings);
             filter.open(node);
             started.complete(null);
         } catch (Exception | Error e) {
             filter.setUnavailableReason("the node could not start; its log says why");
             logFailure(e, isFailFast);
             started.completeExceptionally(e);
+        }
+    }
+
+    private static void warnOfIgnored(Settings settings) {
+        settings.removedSettings().forEach(setting -> LOG.warn(setting.warning()));
+        if (!settings.ignoredVariables().isEmpty()) {
+            LOG.warn("These variables are ignored, because they are not settings of API Drive: {}",
+                    String.join(", ", settings.ignoredVariables()));
         }
     }
 

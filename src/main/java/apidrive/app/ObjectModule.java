@@ -65,7 +65,6 @@ final class ObjectModule implements AutoCloseable {
         InstantSource clock = context.clock();
         MemberClusterView network = membership.view();
         PeerClient client = membership.client();
-        NodeConfig.Objects limits = config.objects();
         this.fetchPool = fetchPool(FETCH_THREADS);
         ObjectTable table = new ObjectTable(context.database());
         this.pins = new ObjectPins(database, directory, clock);
@@ -73,11 +72,11 @@ final class ObjectModule implements AutoCloseable {
         ObjectLookup lookup = new ObjectLookup(table, peers);
         this.readers = source -> new ObjectReader(source, lookup, READ_AHEAD, fetchPool);
         this.reader = readers.apply(chunks::retrieve);
-        this.writer = new ObjectWriter(chunks, lookup, limits.maxBytes());
-        this.pinner = new ObjectPinner(chunks, limits.maxBytes());
+        this.writer = new ObjectWriter(chunks, lookup, config.maxObjectBytes());
+        this.pinner = new ObjectPinner(chunks, config.maxObjectBytes());
         Uploads uploads = new Uploads(database, chunks, directory,
                 new UploadAppend.LeafSource(chunks, READ_AHEAD, fetchPool), clock,
-                owners.limits(), owners.accessChecks(), limits.maxBytes(), limits.uploadLifetime());
+                owners.limits(), owners.accessChecks(), config.maxObjectBytes());
         JobLock lock = context.jobLock();
         this.cleanup =
                 lock.guard(new ObjectCleanupJob(lock.database(), new ObjectPins(lock.database(), directory, clock)));

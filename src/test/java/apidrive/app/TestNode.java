@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,12 +14,15 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 import apidrive.app.jetty.ErrorPage;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.SecretFile;
 import apidrive.common.config.Settings;
+import apidrive.common.config.Timings;
 import apidrive.common.job.Activity;
 import apidrive.directory.base.secret.Secret;
 import apidrive.http.route.Protocol;
@@ -50,7 +54,6 @@ public final class TestNode implements AutoCloseable {
     private final Map<String, String> settings;
     private final Server server;
     private final NodeListener listener;
-    private final NodeFilter filter;
     private final Map<String, LongAdder> requests = new ConcurrentHashMap<>();
 
     /** Starts a node with its own database and default settings. */
@@ -60,7 +63,8 @@ public final class TestNode implements AutoCloseable {
 
     /**
      * Starts a node with its own database and settings such as {@code Map.of("slots", "10")}. It listens on a free
-     * port unless {@code port} is set. With {@code allow-private-peers}, it announces its real URL.
+     * port unless {@code port} is set. With {@code allow-private-peers}, it announces its real URL. Keys such as
+     * {@code gossip-period} are no settings, but replace one of the {@link Timings}.
      */
     public static TestNode start(Map<String, String> settings) {
         return new TestNode(settings.containsKey("lifetime") ? TestDatabase.migrated() : TestDatabase.withPartitions(),
@@ -108,9 +112,11 @@ public final class TestNode implements AutoCloseable {
         if (settings.containsKey("allow-private-peers")) {
             environment.put("APIDRIVE_URL", "http://127.0.0.1:" + port);
         }
-        settings.forEach((key, value) -> environment.put(  // a key in upper case is the name of a variable
+        Map<String, String> remaining = new HashMap<>(settings);
+        Timings timings = removeTimings(remaining);
+        remaining.forEach((key, value) -> environment.put(  // a key in upper case is the name of a variable
                 key.matches("[A-Z_]+") ? key : "APIDRIVE_" + key.toUpperCase().replace('-', '_'), value));
-        NodeConfig config = ConfigReader.read(Settings.of(new Properties(), environment));
+        NodeConfig config = ConfigReader.read(Settings.of(new Properties(), environment), timings);
         config.protocols().ports().keySet().forEach(this::addConnector);
 
         ServletContextHandler context = new ServletContextHandler();
@@ -120,7 +126,6 @@ public final class TestNode implements AutoCloseable {
         context.setInitParameter(NodeListener.FAIL_FAST, Boolean.toString(isFailFast));
         listener = new NodeListener(() -> config, Duration.ofSeconds(1));
         context.addEventListener(listener);
-        filter = listener.filter();
         context.addServlet(DefaultServlet.class, "/");
         server.setHandler(context);
         server.setErrorHandler(new ErrorPage());
@@ -132,6 +137,15 @@ public final class TestNode implements AutoCloseable {
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    private static Timings removeTimings(Map<String, String> settings) {
+        BiFunction<String, Duration, Duration> remove = (key, usual) ->
+                settings.containsKey(key) ? Duration.parse(settings.remove(key)) : usual;
+        return new Timings(remove.apply("gossip-period", Timings.DEFAULT.gossipPeriod()),
+                remove.apply("rate-period", Timings.DEFAULT.ratePeriod()),
+                remove.apply("transfer-pause", Timings.DEFAULT.transferPause()),
+                remove.apply("transfer-wait", Timings.DEFAULT.transferWait()));
     }
 
     private static Map<String, String> keySettings(Map<String, String> settings) {
@@ -173,12 +187,14 @@ public final class TestNode implements AutoCloseable {
 
     /** Returns the servlets and protocols, and the resources and providers of the JAX-RS application. */
     public List<Object> resources() {
-        return filter.parts();
+        Node node = listener.node();
+        return Stream.of(node.handlers(), node.protocols(), node.resources()).<Object>flatMap(Collection::stream)
+                .toList();
     }
 
     /** Returns the protocols besides the native API. */
     public List<Protocol> protocols() {
-        return filter.parts().stream().filter(Protocol.class::isInstance).map(Protocol.class::cast).toList();
+        return listener.node().protocols();
     }
 
     /** Returns the number of requests for this path that the node has answered. */

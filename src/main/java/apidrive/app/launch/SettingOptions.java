@@ -5,8 +5,11 @@ import java.util.stream.Stream;
 
 import apidrive.client.cli.GroupedHelp;
 import apidrive.client.cli.GroupedHelp.Group;
+import apidrive.common.config.RemovedSetting;
 import apidrive.common.config.Setting;
 import apidrive.common.config.SettingGroup;
+import apidrive.common.config.SettingName;
+import apidrive.common.config.Settings;
 import apidrive.common.text.UpperCase;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -20,6 +23,14 @@ final class SettingOptions {
     private SettingOptions() {
     }
 
+    /** Returns a command that has each setting as an option. {@link Program} runs it, not picocli. */
+    static CommandSpec command(String name, String... description) {
+        CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
+        spec.name(name).mixinStandardHelpOptions(true).usageMessage().description(description);
+        addTo(spec);
+        return spec;
+    }
+
     static void addTo(CommandSpec spec) {
         GroupedHelp.groupOptions(spec, GROUPS);
         for (Setting setting : Setting.values()) {
@@ -28,22 +39,27 @@ final class SettingOptions {
                     .description(setting.meaning().replace("%", "%%") + (setting.defaultValue().isEmpty() ? ""
                             : ". Default: " + setting.defaultValue())).build());
         }
+        addHidden(spec, List.of(RemovedSetting.values()));
     }
 
     /** Adds the options without listing them in the help, for a command whose own options would be lost among them. */
     static void addHiddenTo(CommandSpec spec) {
-        for (Setting setting : Setting.values()) {
-            spec.addOption(OptionSpec.builder("--" + setting.key()).type(String.class).hidden(true).build());
-        }
+        addHidden(spec, Settings.names());
     }
 
     /** Sets a system property for each given option. A node reads these before other sources. */
     static void apply(ParseResult parsed) {
-        for (Setting setting : Setting.values()) {
+        for (SettingName setting : Settings.names()) {
             String value = parsed.matchedOptionValue("--" + setting.key(), (String) null);
             if (value != null) {
                 System.setProperty(setting.systemProperty(), value);
             }
+        }
+    }
+
+    private static void addHidden(CommandSpec spec, List<SettingName> settings) {
+        for (SettingName setting : settings) {
+            spec.addOption(OptionSpec.builder("--" + setting.key()).type(String.class).hidden(true).build());
         }
     }
 

@@ -86,8 +86,8 @@ public final class Membership implements AutoCloseable {
      * @param directory returns the directory that this node serves, which it may learn later; must be fast
      * @param loadMeter measures this node's load; called periodically and may be slow
      */
-    public Membership(NodeConfig.Network network, PeerTable store, PeerTable.Own own, Profile profile,
-            Supplier<Optional<NodeId>> directory, PeerAddress addresses, PeerClient client,
+    public Membership(NodeConfig.Network network, Duration gossipPeriod, PeerTable store, PeerTable.Own own,
+            Profile profile, Supplier<Optional<NodeId>> directory, PeerAddress addresses, PeerClient client,
             Supplier<LoadReport> loadMeter) {
         this.network = network;
         this.store = store;
@@ -96,7 +96,7 @@ public final class Membership implements AutoCloseable {
         this.directory = directory;
         this.loadMeter = loadMeter;
         this.declared = own.declared();
-        this.settings = settings(network.gossipPeriod());
+        this.settings = settings(gossipPeriod);
         this.isReachable = isAllowed(profile.url());
         this.table = new MemberTable(network.healDelay(), FORGET_AFTER);
         this.duplicates = new DuplicateNodeDetector(own.key(), store, client, rejections);

@@ -29,7 +29,7 @@ import apidrive.common.wire.NodeId;
  * Makes this node's {@link CopyReport}, and asks peers for theirs. It reads all pins only while the last count found
  * a chunk that lacks copies or has only one; otherwise it reads the heal queue. Thread-safe.
  */
-public final class CopyReporter implements PeerRoute {
+public final class CopyReporter {
     private static final String PATH = "/api/peer/copy-report";
     private static final Duration TIMEOUT = Duration.ofSeconds(90);  // longer than the statement timeout
     private static final int PAGE = 1_000;
@@ -70,19 +70,9 @@ public final class CopyReporter implements PeerRoute {
                 client.call(node, network.requireUrl(node), PATH, List.of(), TIMEOUT, CopyReport.MAX_BYTES));
     }
 
-    @Override
-    public String path() {
-        return PATH;
-    }
-
-    @Override
-    public int maxBytes() {
-        return 0;
-    }
-
-    @Override
-    public List<ByteBuffer> handle(NodeId sender, byte[] body) {
-        return List.of(ByteBuffer.wrap(own().pack()));
+    /** Returns the route through which peers get this node's report. */
+    public PeerRoute route() {
+        return new PeerRoute.Of(PATH, 0, true, (sender, body) -> List.of(ByteBuffer.wrap(own().pack())));
     }
 
     /** One report at a time, so that peers cannot occupy the pool with scans. */

@@ -34,10 +34,12 @@ public final class ConfigReader {
     private static final long MAX_SLOTS = 1_000_000_000_000L;
 
     private final Settings settings;
+    private final Timings timings;
     private final SettingValues values;
 
-    private ConfigReader(Settings settings) {
+    private ConfigReader(Settings settings, Timings timings) {
         this.settings = settings;
+        this.timings = timings;
         this.values = new SettingValues(settings);
     }
 
@@ -48,7 +50,12 @@ public final class ConfigReader {
 
     /** Parses and validates the settings. Throws a {@link ConfigException} that lists all errors. */
     public static NodeConfig read(Settings settings) {
-        return new ConfigReader(settings).node();
+        return read(settings, Timings.DEFAULT);
+    }
+
+    /** Parses and validates the settings for a node with these timings. Throws like {@link #read(Settings)}. */
+    public static NodeConfig read(Settings settings, Timings timings) {
+        return new ConfigReader(settings, timings).node();
     }
 
     private NodeConfig node() {
@@ -62,17 +69,17 @@ public final class ConfigReader {
         NodeConfig.Serve serve = new NodeConfig.Serve(values.text(HOST), port, tls(), values.optionalPath(ACCESS_LOG));
         URI url = url(URL, URI.create(serve.scheme() + "://localhost:" + serve.port()));
         URI publicUrl = url(PUBLIC_URL, url);
-        NodeConfig.Postgres postgres = new NodeConfig.Postgres(databases.jdbc(),
-                values.duration(DATABASE_WAIT, Duration.ZERO, Duration.ofHours(1)), pool,
+        NodeConfig.Postgres postgres = new NodeConfig.Postgres(databases.jdbc(), pool,
                 values.optionalPort(Setting.DIRECTORY_PORT));
         NodeConfig.Chunks chunks = new NodeConfig.Chunks(slots,
                 values.duration(LIFETIME, Duration.ofMinutes(1), Duration.ofDays(3_650)),
                 values.size(CACHE_BYTES, 1L << 40));
         NodeConfig.Directory directory = databases.directory();
         NodeConfig config = new NodeConfig(data, serve, url, publicUrl, values.label(ZONE), postgres, directory,
-                chunks, objects(), protocols.protocols(List.of(url, publicUrl), port), protocols.hifadhi(url, port),
-                access(data), clients(), stores.members(url), network(data, slots), stores.clouds(),
-                values.flag(UNCONFINED_CONVERTERS), values.list(BACKUP_FOLDERS), settings);
+                chunks, values.size(OBJECT_BYTES, MIN_OBJECT, MAX_OBJECT),
+                protocols.protocols(List.of(url, publicUrl), port), protocols.hifadhi(url, port),
+                access(data), clients(), stores.members(url), network(data), stores.clouds(),
+                values.flag(UNCONFINED_CONVERTERS), values.list(BACKUP_FOLDERS), timings, settings);
         values.requireValid();
         return config;
     }
@@ -86,10 +93,7 @@ public final class ConfigReader {
     private NodeConfig.Clients clients() {
         Optional<Integer> share = values.text(ANONYMOUS_SHARE).equals("unlimited") ? Optional.empty()
                 : Optional.of((int) values.number(ANONYMOUS_SHARE, 1, 100));
-        return new NodeConfig.Clients(share, values.number(RATE_CHUNKS, 0, Long.MAX_VALUE),
-                values.duration(RATE_PERIOD, Duration.ofSeconds(1), Duration.ofDays(366)), ranges(TRUSTED_PROXIES),
-                new NodeConfig.Transfers(values.duration(TRANSFER_PAUSE, Duration.ofSeconds(1), Duration.ofDays(1)),
-                        values.duration(TRANSFER_WAIT, Duration.ZERO, Duration.ofHours(1))));
+        return new NodeConfig.Clients(share, values.number(RATE_CHUNKS, 0, Long.MAX_VALUE), ranges(TRUSTED_PROXIES));
     }
 
     private NodeConfig.Access access(Path data) {
@@ -138,13 +142,7 @@ public final class ConfigReader {
         return Optional.empty();
     }
 
-    private NodeConfig.Objects objects() {
-        long max = values.size(OBJECT_BYTES, MIN_OBJECT, MAX_OBJECT);
-        return new NodeConfig.Objects(max,
-                values.duration(UPLOAD_LIFETIME, Duration.ofSeconds(1), Duration.ofDays(366)));
-    }
-
-    private NodeConfig.Network network(Path data, long slots) {
+    private NodeConfig.Network network(Path data) {
         List<URI> join = new ArrayList<>();
         settings.joinToken().map(JoinToken::node).ifPresent(join::add);  // first, so that the node creates no drive
         for (String text : values.list(JOIN)) {
@@ -156,7 +154,6 @@ public final class ConfigReader {
                 values.addError(name(JOIN) + ": the join token is damaged or incomplete; copy it again");
             }
         }
-        long weight = values.text(WEIGHT).isEmpty() ? slots : values.number(WEIGHT, 0, MAX_SLOTS);
         Optional<Path> key = values.flag(OPEN_NETWORK) ? Optional.empty()
                 : Optional.of(keyFile(NETWORK_KEY_FILE, data, "network.key"));
         values.rejectIfOpen(NETWORK_KEY_FILE, !values.text(NETWORK_KEY_FILE).isEmpty(), "has no key");
@@ -164,10 +161,9 @@ public final class ConfigReader {
         return new NodeConfig.Network(values.label(NETWORK), key, List.copyOf(join), values.optionalPath(JOIN_FILE),
                 values.flag(REMOTE_JOIN_TOKENS),
                 values.text(ALLOW_PRIVATE_PEERS).isEmpty() ? key.isPresent() : values.flag(ALLOW_PRIVATE_PEERS),
-                values.label(GROUP), weight, values.flag(PREFERRED),
-                values.duration(GOSSIP_PERIOD, Duration.ofMillis(50), Duration.ofMinutes(1)),
+                values.label(GROUP), values.flag(PREFERRED),
                 values.duration(HEAL_DELAY, Duration.ofSeconds(1), Duration.ofDays(7)),
-                        (int) values.number(COPIES, 1, MAX_COPIES),
+                (int) values.number(COPIES, 1, MAX_COPIES),
                 values.text(ACK).equals("all") ? MAX_COPIES : (int) values.number(ACK, 1, MAX_COPIES), partitionBits(),
                 values.size(REPAIR_RATE, MIN_RATE, MAX_RATE));
     }

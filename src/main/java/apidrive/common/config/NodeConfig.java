@@ -18,9 +18,9 @@ import java.util.Set;
  * @param settings  the raw values, and the source of each
  */
 public record NodeConfig(Path data, Serve serve, URI url, URI publicUrl, String zone, Postgres postgres,
-        Directory directory, Chunks chunks, Objects objects, Protocols protocols, HifadhiConfig hifadhi, Access access,
-        Clients clients, DesktopConfig members, Network network, CloudConfig clouds,
-        boolean allowsUnconfinedConverters, List<String> backupFolders, Settings settings) {
+        Directory directory, Chunks chunks, long maxObjectBytes, Protocols protocols, HifadhiConfig hifadhi,
+        Access access, Clients clients, DesktopConfig members, Network network, CloudConfig clouds,
+        boolean allowsUnconfinedConverters, List<String> backupFolders, Timings timings, Settings settings) {
     /** The HTTP server of the {@code serve} command. Port 0 selects a free port. Members get {@code tls} too. */
     public record Serve(String host, int port, Optional<TlsFiles> tls, Optional<Path> accessLog) {
         public String scheme() {
@@ -32,11 +32,10 @@ public record NodeConfig(Path data, Serve serve, URI url, URI publicUrl, String 
      * The node's database.
      *
      * @param jdbc          an external database; empty for JNDI or the embedded PostgreSQL
-     * @param startTimeout  how long to wait for the database at startup
      * @param pool          the number of connections
      * @param directoryPort on which an embedded directory listens for other nodes; empty to let the node choose
      */
-    public record Postgres(Optional<Jdbc> jdbc, Duration startTimeout, int pool, Optional<Integer> directoryPort) {
+    public record Postgres(Optional<Jdbc> jdbc, int pool, Optional<Integer> directoryPort) {
     }
 
     /**
@@ -53,19 +52,10 @@ public record NodeConfig(Path data, Serve serve, URI url, URI publicUrl, String 
      * How clients are identified and limited.
      *
      * @param anonymousShare percent of the capacity for clients that have not signed in; empty for no limits
-     * @param rateChunks     chunks that an address may store per {@code ratePeriod}; 0 for no limit
+     * @param rateChunks     chunks that an address may store per {@link Timings#ratePeriod}; 0 for no limit
      * @param trustedProxies proxies whose X-Forwarded-For is trusted
      */
-    public record Clients(Optional<Integer> anonymousShare, long rateChunks, Duration ratePeriod,
-            List<AddressRange> trustedProxies, Transfers transfers) {
-    }
-
-    /**
-     * The limits for slow clients.
-     *
-     * @param maxWait how long a request may wait in a queue that does not move
-     */
-    public record Transfers(Duration maxPause, Duration maxWait) {
+    public record Clients(Optional<Integer> anonymousShare, long rateChunks, List<AddressRange> trustedProxies) {
     }
 
     /** An external database and its roles. {@code owner} equals {@code runner} if only one role is set. */
@@ -109,15 +99,6 @@ public record NodeConfig(Path data, Serve serve, URI url, URI publicUrl, String 
     }
 
     /**
-     * Limits of objects.
-     *
-     * @param maxBytes       maximum size of an object in bytes
-     * @param uploadLifetime how long a resumable upload is kept after its last request
-     */
-    public record Objects(long maxBytes, Duration uploadLifetime) {
-    }
-
-    /**
      * The protocols for clients of other systems.
      *
      * @param open      the protocols of every port that is not in {@code ports}, as far as the policy allows
@@ -157,7 +138,6 @@ public record NodeConfig(Path data, Serve serve, URI url, URI publicUrl, String 
      * @param keyFile       the file with the shared key of a closed network; empty in an open network
      * @param join          URLs of seed nodes
      * @param joinFile      a file with more seed URLs
-     * @param weight        this node's relative share of the chunks; 0 for none
      * @param healDelay     how long a node may be dead before its copies are replaced
      * @param copies        copies per chunk, unless the client's write concern sets another number
      * @param ack           copies that must be durable before a write is answered
@@ -165,8 +145,8 @@ public record NodeConfig(Path data, Serve serve, URI url, URI publicUrl, String 
      * @param repairRate    bytes per second for heal and scrub
      */
     public record Network(String name, Optional<Path> keyFile, List<URI> join, Optional<Path> joinFile,
-            boolean remoteJoinTokens, boolean allowPrivatePeers, String group, long weight, boolean preferred,
-            Duration gossipPeriod, Duration healDelay, int copies, int ack, int partitionBits, long repairRate) {
+            boolean remoteJoinTokens, boolean allowPrivatePeers, String group, boolean preferred,
+            Duration healDelay, int copies, int ack, int partitionBits, long repairRate) {
         /** Whether any node may join, without a key. */
         public boolean isOpen() {
             return keyFile.isEmpty();

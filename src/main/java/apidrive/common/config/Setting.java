@@ -1,16 +1,10 @@
 package apidrive.common.config;
 
-import java.util.Optional;
-import java.util.function.Function;
-
-import apidrive.common.text.LowerCase;
-
 /**
- * Every setting, by {@link SettingGroup}, as in {@code src/site/markdown/settings.md}. Each has three spellings:
- * {@code APIDRIVE_JDBC_URL} in the environment, {@code jdbc-url} in the properties file and as the command option
- * {@code --jdbc-url}, and {@code apidrive.jdbc-url} as a system property.
+ * Every setting, by {@link SettingGroup}, as in {@code src/site/markdown/settings.md}. A setting exists only if two
+ * operators need different values. One that is taken out of a release becomes a {@link RemovedSetting}.
  */
-public enum Setting {
+public enum Setting implements SettingName {
     DATA("~/.apidrive", "The node's own folder, with its keys, the embedded PostgreSQL and its passwords"),
     SLOTS("20GiB", "Capacity of this node: a size such as 500GiB or 4TiB, or a number of slots of 64 KiB, "
             + "up to 10^12"),
@@ -40,8 +34,6 @@ public enum Setting {
     JDBC_OWNER("", "Role that owns the tables and migrates them; empty: the role that the node runs as"),
     JDBC_OWNER_PASSWORD_FILE("", "File with the password of JDBC_OWNER"),
     POOL("12", "Connections to the node's database, 4 to 200; a quarter of them, but 2 to 16, store chunks"),
-    DATABASE_WAIT("30s", "How long `serve` waits for the database when it starts, 0s to 1h; in Tomcat "
-            + "and Jetty the node waits without limit"),
     DIRECTORY_JDBC_URL("", "jdbc:postgresql://… of the directory's database, the same on all full nodes; list all "
             + "hosts of a cluster; empty: this node's own database"),
     DIRECTORY_JDBC_USER("apidrive", "Role that the node uses in the directory's database"),
@@ -71,8 +63,6 @@ public enum Setting {
             + "fewer nodes"),
     ZONE("default", "Where this node is, such as a rack or a site: 1 to 64 letters, digits, . _ -; copies of a "
             + "chunk are spread over zones"),
-    WEIGHT("", "Share of the network's chunks that this node gets, relative to the weights of other nodes, 0 for "
-            + "none, up to 10^12; empty: SLOTS"),
     HEAL_DELAY("10m", "How long a node may be unreachable before others replace its copies, 1s to 7d"),
     REPAIR_RATE("32MiB",
             "Bytes per second that repair may read and copy, 64KiB to 64GiB; reduced when client latency rises"),
@@ -95,24 +85,18 @@ public enum Setting {
             + "in a closed network"),
     GROUP("default", "Group under which this node is listed: 1 to 64 letters, digits, . _ -"),
     PREFERRED("false", "Whether clients should ask this node before others"),
-    GOSSIP_PERIOD("2s", "How often this node probes a peer, 50ms to 1m; the same on all nodes"),
     PARTITIONS("1024", "Number of partitions of the id space, which are assigned to nodes: a power of two from 16 "
             + "to 1048576; the same on all nodes"),
 
     OBJECT_BYTES("1024GiB", "Maximum size of a file or object, 64KiB to 1 PiB"),
-    TRANSFER_PAUSE("10m", "How long a client may pause in an upload or download, 1s to 1d; "
-            + "the timeouts of Tomcat, Jetty and a proxy must be longer"),
-    TRANSFER_WAIT("1m", "How long a request waits in a queue that does not move before it gets 503, 0s to 1h"),
-    UPLOAD_LIFETIME("1d", "How long a resumable upload is kept after its last request, 1s to 366d"),
     UNCONFINED_CONVERTERS("false", "Whether ffmpeg and heif-convert make thumbnails even where bubblewrap cannot "
             + "confine them; a flaw in them then gives an uploaded file the drive's keys"),
     CACHE_BYTES("64MiB", "Heap for chunks that are read often, 0 to 1 TiB; bytes, or with KiB, MiB, GiB"),
     ANONYMOUS_SHARE("10", "Percent of the capacity for all clients that have not signed in, 1 to 100; one address "
             + "gets a quarter of it, or before the first account a quarter of the capacity; unlimited: no such "
             + "limits"),
-    RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a period without an account, "
+    RATE_CHUNKS("1000000", "Chunks that one address (IPv6: one /64) may store in a day without an account, "
             + "0 for no limit"),
-    RATE_PERIOD("1d", "Period of RATE_CHUNKS, 1s to 366d"),
     LIFETIME("30d", "How long an individually stored chunk is kept after it was stored or last "
             + "retrieved, 1m to 3650d"),
 
@@ -178,28 +162,12 @@ public enum Setting {
     HIFADHI_HOME_PAGE("false", "Whether / shows Hifadhi's landing page; the web page of the drive is then at "
             + "/index.html");
 
-    private static final String ENVIRONMENT_PREFIX = "APIDRIVE_";
-    private static final String PROPERTY_PREFIX = "apidrive.";
-
     private final String defaultValue;
     private final String meaning;
 
     Setting(String defaultValue, String meaning) {
         this.defaultValue = defaultValue;
         this.meaning = meaning;
-    }
-
-    /** The name in a properties file and, after {@code --}, on the command line. */
-    public String key() {
-        return LowerCase.of(name()).replace('_', '-');
-    }
-
-    public String environmentKey() {
-        return ENVIRONMENT_PREFIX + name();
-    }
-
-    public String systemProperty() {
-        return PROPERTY_PREFIX + key();
     }
 
     public String defaultValue() {
@@ -215,34 +183,5 @@ public enum Setting {
     public boolean isSecret() {
         return this == HIFADHI_SHARD_KEY || this == HIFADHI_PASSWORD || this == S3_SECRET_KEY
                 || name().endsWith("_CLIENT_SECRET");
-    }
-
-    static boolean isEnvironmentKey(String key) {
-        return key.startsWith(ENVIRONMENT_PREFIX);
-    }
-
-    static boolean isSystemProperty(String key) {
-        return key.startsWith(PROPERTY_PREFIX);
-    }
-
-    static Optional<Setting> ofEnvironmentKey(String key) {
-        return matching(key, Setting::environmentKey);
-    }
-
-    static Optional<Setting> ofSystemProperty(String key) {
-        return matching(key, Setting::systemProperty);
-    }
-
-    static Optional<Setting> ofKey(String key) {
-        return matching(key, Setting::key);
-    }
-
-    private static Optional<Setting> matching(String key, Function<Setting, String> spelling) {
-        for (Setting setting : values()) {
-            if (spelling.apply(setting).equals(key)) {
-                return Optional.of(setting);
-            }
-        }
-        return Optional.empty();
     }
 }

@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import apidrive.common.name.UserHome;
@@ -45,6 +47,7 @@ public final class Settings {
     private final Map<Setting, Value> values = new EnumMap<>(Setting.class);
     private final List<String> errors = new ArrayList<>();
     private final Set<String> ignoredVariables = new TreeSet<>();
+    private final Set<RemovedSetting> removed = EnumSet.noneOf(RemovedSetting.class);
     private final Set<Setting> joined = EnumSet.noneOf(Setting.class);  // those that the joined file has set
     private boolean hasHifadhiDefaults;
 
@@ -52,6 +55,11 @@ public final class Settings {
         for (Setting setting : Setting.values()) {
             values.put(setting, new Value(setting.defaultValue(), Origin.DEFAULT));
         }
+    }
+
+    /** Returns the names of all current and removed settings. */
+    public static List<SettingName> names() {
+        return Stream.<SettingName>concat(Stream.of(Setting.values()), Stream.of(RemovedSetting.values())).toList();
     }
 
     /** Reads the system properties and environment of this process, and the properties file that they name. */
@@ -118,6 +126,11 @@ public final class Settings {
         return List.copyOf(ignoredVariables);
     }
 
+    /** Returns the removed settings that any source still sets. */
+    public List<RemovedSetting> removedSettings() {
+        return List.copyOf(removed);
+    }
+
     /** Returns messages for the operator about unknown keys and unreadable files. */
     List<String> errors() {
         return errors;
@@ -145,14 +158,14 @@ public final class Settings {
     }
 
     private void readVariable(String key, String text) {
-        if (!Setting.isEnvironmentKey(key) || key.equals(ForeignVariables.OF_CLIENT)) {
+        if (!key.startsWith(SettingName.ENVIRONMENT_PREFIX) || key.equals(ForeignVariables.OF_CLIENT)) {
             return;
         }
         if (ForeignVariables.isServiceAddress(key, text)) {
             ignoredVariables.add(key);
             return;
         }
-        Setting.ofEnvironmentKey(key).ifPresentOrElse(setting -> put(setting, text, Origin.ENVIRONMENT),
+        readKey(key, SettingName::environmentKey, setting -> put(setting, text, Origin.ENVIRONMENT),
                 () -> readUnknownVariable(key));
     }
 
@@ -164,9 +177,8 @@ public final class Settings {
     }
 
     private void readProperty(String key, String text) {
-        if (Setting.isSystemProperty(key)) {
-            Setting.ofSystemProperty(key).ifPresentOrElse(
-                    setting -> put(setting, text, Origin.OPTION),
+        if (key.startsWith(SettingName.PROPERTY_PREFIX)) {
+            readKey(key, SettingName::systemProperty, setting -> put(setting, text, Origin.OPTION),
                     () -> errors.add("system property " + key + " is not a setting of API Drive"));
         }
     }
@@ -183,15 +195,28 @@ public final class Settings {
             return;
         }
         for (String key : properties.stringPropertyNames()) {
-            Setting.ofKey(key).ifPresentOrElse(
-                    setting -> putIfUnset(setting, properties.getProperty(key), file),
+            readKey(key, SettingName::key, setting -> putIfUnset(setting, properties.getProperty(key), file),
                     () -> errors.add(key + " in " + file + " is not a setting of API Drive" + suggestion(key)));
+        }
+    }
+
+    /** Finds the setting that has {@code key} in this spelling. A removed setting is only noted, for the warning. */
+    private void readKey(String key, Function<SettingName, String> spelling, Consumer<Setting> ifCurrent,
+            Runnable ifUnknown) {
+        SettingName name = names().stream().filter(known -> spelling.apply(known).equals(key))
+                .findFirst().orElse(null);
+        if (name instanceof Setting setting) {
+            ifCurrent.accept(setting);
+        } else if (name instanceof RemovedSetting setting) {
+            removed.add(setting);
+        } else {
+            ifUnknown.run();
         }
     }
 
     /** Also finds the key of a file that was written like an environment variable. */
     private static String suggestion(String key) {
-        return ForeignVariables.nearMiss(key).or(() -> ForeignVariables.nearMiss("APIDRIVE_" + key))
+        return ForeignVariables.nearMiss(key).or(() -> ForeignVariables.nearMiss(SettingName.ENVIRONMENT_PREFIX + key))
                 .map(meant -> "; did you mean " + meant.key() + "?").orElse("");
     }
 

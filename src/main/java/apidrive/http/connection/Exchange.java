@@ -10,7 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 
 import apidrive.common.batch.FairQueue;
-import apidrive.common.config.NodeConfig;
+import apidrive.common.config.Timings;
 import apidrive.common.gate.GateLimits;
 import apidrive.common.gate.RequestClass;
 import apidrive.common.problem.ProblemException;
@@ -39,6 +39,7 @@ final class Exchange implements BodyOwner, AsyncListener {
     private static final Duration ROUTE_END_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration CONTAINER_CALL_TIME = Duration.ofSeconds(1);  // a longer one waits for a lock
     private static final Duration SOCKET_TIMEOUT_MARGIN = Duration.ofMinutes(1);  // the node's 408 comes first
+    @SuppressWarnings("UnnecessaryLambda")  // methods return it
     private static final Runnable NOTHING = () -> { };
 
     /**
@@ -48,7 +49,7 @@ final class Exchange implements BodyOwner, AsyncListener {
      * @param containerThreads limits the routes that run on the container's threads
      * @param discarder        the one thread that reads unwanted bodies
      */
-    record Shared(NodeConfig.Transfers limits, ClientAddresses addresses, Gate gate,
+    record Shared(Timings timings, ClientAddresses addresses, Gate gate,
             BiFunction<RuntimeException, HttpServletRequest, Answer> refusals,
             Executor threads, Semaphore containerThreads, Executor discarder, Set<Exchange> open,
             BufferGrowth growth) {
@@ -81,7 +82,7 @@ final class Exchange implements BodyOwner, AsyncListener {
         this.row = row;
         this.classOfRoute = row.classOf(request.getMethod());
         this.place = new Place(shared.gate(), Sender.of(request, row, shared.addresses()), this,
-                shared.limits().maxWait());
+                shared.timings().transferWait());
         this.route = route;
         this.shutdown = new Shutdown(request.getServletContext());
         this.async = request.startAsync();
@@ -99,7 +100,8 @@ final class Exchange implements BodyOwner, AsyncListener {
         RequestScope.setAdmission(request, place);
         async.setTimeout(0);
         if (request.getProtocol().startsWith("HTTP/1")) {
-            Container.setSocketTimeout(containerResponse, shared.limits().maxPause().plus(SOCKET_TIMEOUT_MARGIN));
+            Container.setSocketTimeout(containerResponse,
+                    shared.timings().transferPause().plus(SOCKET_TIMEOUT_MARGIN));
         }
         async.addListener(this);
         shared.open().add(this);
@@ -126,6 +128,7 @@ final class Exchange implements BodyOwner, AsyncListener {
     }
 
     @Override
+    @SuppressWarnings("WaitNotInLoop")  // the caller has the loop
     public synchronized void awaitEvent() throws InterruptedIOException {
         memory.reportGrowth();
         try {
@@ -340,7 +343,7 @@ final class Exchange implements BodyOwner, AsyncListener {
         if (progress.is(State.QUEUED)) {
             return place.hasWaitedTooLong() ? Optional.of(Gate.busy()) : Optional.empty();
         }
-        return progress.overdue(shared.limits().maxPause(), pace.pause());
+        return progress.overdue(shared.timings().transferPause(), pace.pause());
     }
 
     private void endAnswer() {

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-import apidrive.common.config.NodeConfig;
+import apidrive.common.config.Timings;
 import apidrive.http.Answer;
 import apidrive.http.limit.ClientAddresses;
 import apidrive.http.route.Route;
@@ -54,12 +54,12 @@ public final class GateFilter implements Filter {
     private final Evictions evictions;
 
     /** {@code rows} returns the row of a request, and {@code refusals} an error in its protocol. Neither may wait. */
-    public GateFilter(Gate gate, NodeConfig.Transfers timeouts, ClientAddresses addresses,
+    public GateFilter(Gate gate, Timings timings, ClientAddresses addresses,
             Function<HttpServletRequest, Route> rows,
             BiFunction<RuntimeException, HttpServletRequest, Answer> refusals) {
         this.rows = rows;
         long waitingBytes = gate.limits().waitingBytes();
-        this.shared = new Exchange.Shared(timeouts, addresses, gate, refusals, threads,
+        this.shared = new Exchange.Shared(timings, addresses, gate, refusals, threads,
                 new Semaphore(CONTAINER_THREADS), discarder, ConcurrentHashMap.newKeySet(),
                 new BufferGrowth(waitingBytes / 4, timer, this::enforceLimits));
         this.evictions = new Evictions(shared.open(), waitingBytes);

@@ -9,7 +9,6 @@ import static apidrive.common.problem.Problem.UPLOAD_NOT_FOUND;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,6 +49,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
  * Thread-safe.
  */
 public final class Uploads {
+    /** How long an upload is kept after its last bytes: a laptop can continue on the next morning. */
+    private static final Duration LIFETIME = Duration.ofDays(1);
     private static final int ID_BYTES = 16;  // 128 random bits cannot be guessed
     private static final int MAX_METADATA = 4_096;  // characters
     private static final int MAX_HASHES = 10_000;  // about half a KiB each
@@ -69,7 +70,6 @@ public final class Uploads {
     private final OwnerLimits limits;
     private final AccessCheckJob accessChecks;
     private final long maxBytes;
-    private final Duration lifetime;
     /** The request that is writing to each upload through this process. */
     private final Map<Digest, Writer> writers = new ConcurrentHashMap<>();
     private final Cache<Digest, ObjectHasher> hashes = Caffeine.newBuilder().maximumSize(MAX_HASHES)
@@ -77,12 +77,11 @@ public final class Uploads {
 
     /**
      * {@code directory} returns the id of the directory, which owns the pins; {@code database} is its database.
-     * An object has at most {@code maxBytes} bytes. An upload expires when it has received nothing for
-     * {@code lifetime}.
+     * An object has at most {@code maxBytes} bytes.
      */
     public Uploads(Database database, ReplicatedChunks chunks, Supplier<NodeId> directory,
             UploadAppend.LeafSource leafSource, InstantSource clock, OwnerLimits limits,
-            AccessCheckJob accessChecks, long maxBytes, Duration lifetime) {
+            AccessCheckJob accessChecks, long maxBytes) {
         this.table = new UploadTable(database);
         this.chunks = chunks;
         this.directory = directory;
@@ -91,7 +90,6 @@ public final class Uploads {
         this.limits = limits;
         this.accessChecks = accessChecks;
         this.maxBytes = maxBytes;
-        this.lifetime = lifetime;
     }
 
     /**
@@ -127,7 +125,7 @@ public final class Uploads {
     /** Returns the key of a private upload. It is derived from the upload's secret, so the node does not store it. */
     public static Optional<ContentKey> contentKey(String secret, Upload upload) {
         return !UploadMetadata.isPrivate(upload.metadata()) ? Optional.empty() : Optional.of(
-                new ContentKey(Digest.of(("content key:" + secret).getBytes(StandardCharsets.UTF_8)).bytes()));
+                new ContentKey(Digest.ofText("content key:" + secret).bytes()));
     }
 
     /** Returns the state, with the bytes that a running request has received. Throws UPLOAD_NOT_FOUND. */
@@ -216,7 +214,7 @@ public final class Uploads {
     }
 
     private Instant expiry(Instant now) {
-        return now.plus(lifetime);
+        return now.plus(LIFETIME);
     }
 
     private void requireSize(long bytes) {
@@ -242,6 +240,6 @@ public final class Uploads {
         if (secret.length() != 2 * ID_BYTES) {
             throw UPLOAD_NOT_FOUND.because("there is no such upload, or it has expired");
         }
-        return Digest.of(secret.getBytes(StandardCharsets.UTF_8));
+        return Digest.ofText(secret);
     }
 }

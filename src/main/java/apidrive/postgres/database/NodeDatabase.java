@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * servers that this class opened.
  */
 public final class NodeDatabase implements AutoCloseable {
+    /** How long a command waits for the database: enough for a PostgreSQL that starts at the same time. */
+    public static final Duration START_WAIT = Duration.ofSeconds(30);
+
     private static final Logger LOG = LoggerFactory.getLogger(NodeDatabase.class);
     private static final String JNDI_RUNNER = "java:comp/env/jdbc/apidrive";
     private static final String JNDI_OWNER = "java:comp/env/jdbc/apidrive-owner";
@@ -70,7 +73,7 @@ public final class NodeDatabase implements AutoCloseable {
             NodeConfig.Role role = new NodeConfig.Role(EmbeddedDatabase.RUNNER, server.password());
             ConnectionPools pools = ConnectionPools.ofNode(new NodeConfig.Jdbc(server.jdbcUrl(), role, role), 2);
             return new NodeDatabase(pools, Optional.empty(), new DirectoryLocation(config, pools, true, true));
-        }).orElseGet(() -> open(config, config.postgres().startTimeout(), true));
+        }).orElseGet(() -> open(config, START_WAIT, true));
     }
 
     /**
@@ -171,6 +174,7 @@ public final class NodeDatabase implements AutoCloseable {
         return new NodeConfig.Role(name, server.password(name));
     }
 
+    @SuppressWarnings("BanJNDI")  // the names are those of the container's data sources
     private static Optional<DataSource> lookUp(String name) {
         try {
             return Optional.of((DataSource) new InitialContext().lookup(name));

@@ -19,9 +19,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -35,9 +33,8 @@ import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.cluster.transport.RequestSigner;
-import apidrive.common.config.ConfigReader;
 import apidrive.common.config.KeyRing;
-import apidrive.common.config.Settings;
+import apidrive.common.config.Timings;
 import apidrive.common.gate.GateLimits;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
@@ -93,8 +90,8 @@ class PeerHandlerTest {
     private record BehindNodeFilter(PeerHandler handler, GateFilter filter) implements Filter {
         BehindNodeFilter(PeerHandler handler) {
             this(handler, new GateFilter(new Gate(new GateLimits(1 << 30, 0, 2, 8), new SimpleMeterRegistry()),
-                    ConfigReader.read(Settings.of(new Properties(), Map.of())).clients().transfers(),
-                    new ClientAddresses(List.of()), RouteTable::ofBothPaths, ProblemAnswers::refusal));
+                    Timings.DEFAULT, new ClientAddresses(List.of()), RouteTable::ofBothPaths,
+                    ProblemAnswers::refusal));
         }
 
         @Override

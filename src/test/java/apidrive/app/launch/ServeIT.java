@@ -22,6 +22,8 @@ import apidrive.legacy.sos.Raw;
 import apidrive.testing.Ports;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestDatabase;
+import apidrive.testing.Thorough;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,9 +111,24 @@ class ServeIT {
     }
 
     @Test
+    void starts_with_removed_settings_and_warns_once_of_each() throws Exception {
+        Path settings = Files.writeString(folder.resolve("settings"), "uploads = 8\ndownloads = 8\n");
+        try (TestDatabase database = TestDatabase.withPartitions();
+             WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data", folder.toString(),
+                     "--jdbc-url", database.jdbcUrl(), "--jdbc-user", TestDatabase.RUNNER, "--jdbc-owner",
+                     TestDatabase.OWNER, "--config", settings.toString(), "--uploads", "4", "--weight", "1")) {
+            node.awaitUrl();
+
+            assertThat(node.output()).containsOnlyOnce("APIDRIVE_UPLOADS").containsOnlyOnce("APIDRIVE_DOWNLOADS")
+                    .containsOnlyOnce("APIDRIVE_WEIGHT");
+        }
+    }
+
+    @Thorough
+    @Test
     void an_unreachable_database_gives_exit_code_1() throws Exception {
         try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data", folder.toString(),
-                "--jdbc-url", "jdbc:postgresql://127.0.0.1:1/none", "--database-wait", "PT0S")) {
+                "--jdbc-url", "jdbc:postgresql://127.0.0.1:1/none")) {
             assertThat(node.awaitExit()).isEqualTo(1);
             assertThat(node.output()).contains("The database did not answer within");
         }

@@ -44,12 +44,11 @@ class NodeConfigTest {
         assertThat(config.url()).isEqualTo(URI.create("http://localhost:8080"));
         assertThat(config.zone()).isEqualTo("default");
         assertThat(config.postgres().jdbc()).isEmpty();
-        assertThat(config.postgres().startTimeout()).isEqualTo(Duration.ofSeconds(30));
         assertThat(config.postgres().pool()).isEqualTo(12);
         assertThat(config.chunks().slots()).isEqualTo(327_680);
         assertThat(config.chunks().lifetime()).isEqualTo(Duration.ofDays(30));
         assertThat(config.chunks().cacheBytes()).isEqualTo(64L << 20);
-        assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(1L << 40, Duration.ofDays(1)));
+        assertThat(config.maxObjectBytes()).isEqualTo(1L << 40);
         assertThat(config.protocols()).isEqualTo(new NodeConfig.Protocols(
                 Set.of(ProtocolName.values()), Map.of(), true, Optional.empty(), Optional.empty(),
                 new NodeConfig.Dtfc(false, false, 32, List.of(), Optional.empty(), Optional.empty())));
@@ -57,11 +56,10 @@ class NodeConfigTest {
                 .isEqualTo(new NodeConfig.Access(Optional.empty(), Optional.empty(),
                         config.data().resolve("master.key"), Optional.empty(), Set.of()));
         assertThat(config.clients().rateChunks()).isEqualTo(1_000_000);
-        assertThat(config.clients().ratePeriod()).isEqualTo(Duration.ofDays(1));
         assertThat(config.clients().trustedProxies()).isEmpty();
         assertThat(config.network()).isEqualTo(new NodeConfig.Network("default",
                 Optional.of(config.data().resolve("network.key")), List.of(), Optional.empty(), true, true, "default",
-                327_680, false, Duration.ofSeconds(2), Duration.ofMinutes(10), 3, 2, 10, 32L << 20));
+                false, Duration.ofMinutes(10), 3, 2, 10, 32L << 20));
     }
 
     @Test
@@ -110,7 +108,7 @@ class NodeConfigTest {
 
         assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, environment)))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> {
-                    assertThat(failure.errors()).hasSize(11);
+                    assertThat(errors(failure)).hasSize(11);
                     assertThat(failure.getMessage()).contains("colour", "apidrive.shape", "APIDRIVE_SLOTZ",
                             "APIDRIVE_PORT", "APIDRIVE_SLOTS", "APIDRIVE_LIFETIME", "APIDRIVE_URL", "example.org",
                             "APIDRIVE_CACHE_BYTES", "APIDRIVE_JDBC_URL", "APIDRIVE_JDBC_PASSWORD_FILE");
@@ -132,6 +130,20 @@ class NodeConfigTest {
 
         assertThat(ConfigReader.read(settings).serve().port()).isEqualTo(8080);
         assertThat(settings.ignoredVariables()).hasSameElementsAs(environment.keySet());
+    }
+
+    @Test
+    void a_removed_setting_is_no_error_in_any_source() throws IOException {
+        Files.writeString(folder.resolve("apidrive.properties"), "uploads = 8\nweight = heavy\n");
+        options.setProperty("apidrive.gossip-period", "1s");
+
+        NodeConfig config = ConfigReader.read(
+                Settings.of(options, Map.of("APIDRIVE_UPLOADS", "4", "APIDRIVE_DOWNLOADS", "4")));
+
+        assertThat(config.settings().removedSettings()).containsExactly(RemovedSetting.DOWNLOADS,
+                RemovedSetting.GOSSIP_PERIOD, RemovedSetting.UPLOADS, RemovedSetting.WEIGHT);
+        assertThat(config.settings().ignoredVariables()).isEmpty();
+        assertThat(config.timings()).isEqualTo(Timings.DEFAULT);
     }
 
     @Test
@@ -165,18 +177,14 @@ class NodeConfigTest {
     }
 
     @Test
-    void validates_the_ranges_of_object_limits() {
-        NodeConfig config =
-                ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "64KiB",
-                "APIDRIVE_UPLOAD_LIFETIME", "1s")));
-        assertThat(config.objects()).isEqualTo(new NodeConfig.Objects(65_536, Duration.ofSeconds(1)));
+    void validates_the_largest_size_of_an_object() {
+        NodeConfig config = ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "64KiB")));
+        assertThat(config.maxObjectBytes()).isEqualTo(65_536);
 
-        assertThatThrownBy(() ->
-                ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "63KiB",
-                "APIDRIVE_UPLOAD_LIFETIME", "P1Y"))))
-                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(2));
+        assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "63KiB"))))
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(errors(failure)).hasSize(1));
         assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_OBJECT_BYTES", "a lot"))))
-                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(1));
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(errors(failure)).hasSize(1));
     }
 
     @Test
@@ -192,7 +200,7 @@ class NodeConfigTest {
 
         assertThatThrownBy(() -> ConfigReader.read(Settings.of(options,
                 Map.of("APIDRIVE_DTFC_COPIES", "*.log,*.txt=9,=1,a b=1", "APIDRIVE_DTFC_COUCHDB", "couch"))))
-                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(5));
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(errors(failure)).hasSize(5));
     }
 
     @Test
@@ -211,7 +219,7 @@ class NodeConfigTest {
         assertThatThrownBy(() -> ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_PROTOCOLS", "sos-",
                 "APIDRIVE_PORT_PROTOCOLS", "0=sos,65536=sos,sos,8080=sos,1=ftp,1=", "APIDRIVE_SOS_STRICT", "yes"))))
                 .isInstanceOfSatisfying(ConfigException.class, failure -> {
-                    assertThat(failure.errors()).hasSize(8);
+                    assertThat(errors(failure)).hasSize(8);
                     assertThat(failure.getMessage())
                             .contains("called sos-", "called ftp", "must not name APIDRIVE_PORT", "65536");
                 });
@@ -231,19 +239,18 @@ class NodeConfigTest {
     void reads_the_network_key_and_the_join_urls() throws IOException {
         Path file = Files.writeString(folder.resolve("key"), "0123456789abcdef\n");
         NodeConfig config = ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
-                "APIDRIVE_JOIN", "http://one.example:8080/, https://two.example/drive", "APIDRIVE_WEIGHT", "7")));
+                "APIDRIVE_JOIN", "http://one.example:8080/, https://two.example/drive")));
 
         assertThat(config.network().keyFile()).contains(file);
         assertThat(config.toString()).doesNotContain("0123456789abcdef");
         assertThat(config.network().join())
                 .containsExactly(URI.create("http://one.example:8080"), URI.create("https://two.example/drive"));
-        assertThat(config.network().weight()).isEqualTo(7);
 
         assertThatThrownBy(() ->
                 ConfigReader.read(Settings.of(options, Map.of("APIDRIVE_NETWORK_KEY_FILE", file.toString(),
                 "APIDRIVE_OPEN_NETWORK", "true",
                 "APIDRIVE_JOIN", "one.example", "APIDRIVE_ALLOW_PRIVATE_PEERS", "yes", "APIDRIVE_NETWORK", "a b"))))
-                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(failure.errors()).hasSize(4));
+                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(errors(failure)).hasSize(4));
     }
 
     @Test
@@ -293,5 +300,10 @@ class NodeConfigTest {
                 "1.2.3.999"}) {
             assertThat(AddressRange.parse(wrong)).as(wrong).isEmpty();
         }
+    }
+
+    /** The lines of the message after its heading. */
+    private static List<String> errors(ConfigException failure) {
+        return failure.getMessage().lines().filter(line -> line.startsWith("  - ")).toList();
     }
 }
