@@ -984,6 +984,140 @@
         </plugins>
       </build>
     </profile>
+    <!-- .ci/run turns these checks on. The class files are the same with and without them -->
+    <profile>
+      <id>checks</id>
+      <properties>
+        <checks.failOnWarning>true</checks.failOnWarning>
+        <checker.version>3.43.0</checker.version>
+        <checker.folder>${settings.localRepository}/org/checkerframework/checker-qual</checker.folder>
+      </properties>
+      <build>
+        <plugins>
+          <!-- Checks the format. It leaves indentation and line breaks to the author -->
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <version>3.11.0</version>
+            <configuration>
+              <lineEndings>UNIX</lineEndings>
+              <java>
+                <includes>
+                  <include>src/*/java/**/*.java</include>
+                </includes>
+                <removeUnusedImports/>
+                <importOrder>
+                  <order>\#,java|javax,</order>  <!-- static imports, the JDK, all others -->
+                </importOrder>
+                <indent>
+                  <spaces>true</spaces>
+                </indent>
+                <trimTrailingWhitespace/>
+                <endWithNewline/>
+                <replaceRegex>
+                  <name>One blank line at most</name>
+                  <searchRegex>(\n\n)\n+</searchRegex>
+                  <replacement>$1</replacement>
+                </replaceRegex>
+                <replaceRegex>
+                  <name>A space after a keyword</name>
+                  <searchRegex>^( +(} )?(else )?(if|for|while|switch|try|catch|synchronized))\(</searchRegex>
+                  <replacement>$1 (</replacement>
+                </replaceRegex>
+                <replaceRegex>
+                  <name>An opening brace follows a space, on the same line</name>
+                  <searchRegex>(\)|\belse|\btry|\bfinally)(\n *)?\{$</searchRegex>
+                  <replacement>$1 {</replacement>
+                </replaceRegex>
+              </java>
+            </configuration>
+            <executions>
+              <execution>
+                <id>check-format</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Error Prone looks for bugs in the main code. https://errorprone.info/bugpatterns explains each check -->
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <failOnWarning>${checks.failOnWarning}</failOnWarning>
+                  <annotationProcessorPaths>
+                    <path>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>2.42.0</version>  <!-- the last that runs on Java 17 -->
+                    </path>
+                    <path>
+                      <groupId>org.checkerframework</groupId>
+                      <artifactId>checker-qual</artifactId>
+                      <version>${checker.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                  <compilerArgs combine.children="append">
+                    <arg>-J-Xms1g</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                    <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                    <!-- javac warns unless it finds the JDBC driver's annotations. As a dependency, they would
+                         get into the WAR -->
+                    <arg>--module-path</arg>
+                    <arg>${checker.folder}/${checker.version}/checker-qual-${checker.version}.jar</arg>
+                    <arg>--add-modules=org.checkerframework.checker.qual</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne \
+                      <!-- Matters of taste -->
+                      -Xep:OperatorPrecedence:OFF -Xep:InlineFormatString:OFF \
+                      <!-- "continue" shows that a catch block is empty on purpose -->
+                      -Xep:RedundantControlFlow:OFF \
+                      <!-- Reports every whenComplete() that only adds a callback -->
+                      -Xep:FutureReturnValueIgnored:OFF \
+                      <!-- Records and buffers pass bytes on without copying them -->
+                      -Xep:ArrayRecordComponent:OFF -Xep:ByteBufferBackingArray:OFF \
+                      <!-- These ask for Guava's types in place of String.split() and List.of() -->
+                      -Xep:StringSplitter:OFF -Xep:ImmutableEnumChecker:OFF \
+                      <!-- The order of an enum's constants is a rank, an index or a code in a message -->
+                      -Xep:EnumOrdinal:OFF \
+                      <!-- Progress bars and metrics need no 64 bits of precision -->
+                      -Xep:LongDoubleConversion:OFF \
+                      <!-- In an update, a nested Optional distinguishes "unchanged" from "removed" -->
+                      -Xep:OptionalMapToOptional:OFF \
+                      <!-- The command line uses its user's time zone -->
+                      -Xep:JavaTimeDefaultTimeZone:OFF \
+                      <!-- A for loop over a stream can throw checked exceptions -->
+                      -Xep:StreamToIterable:OFF \
+                      <!-- These checks of comments are slow, or report correct ones -->
+                      -Xep:AlmostJavadoc:OFF -Xep:NotJavadoc:OFF -Xep:ParameterName:OFF \
+                      -Xep:EscapedEntity:OFF -Xep:InvalidParam:OFF \
+                      <!-- The slowest checks for libraries that the main code does not use -->
+                      -Xep:TruthIncompatibleType:OFF -Xep:PrivateSecurityContractProtoAccess:OFF \
+                      -Xep:DirectInvocationOnMock:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:ForOverride:OFF \
+                      -Xep:JodaDateTimeConstants:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF \
+                      <!-- In addition to the default checks -->
+                      -Xep:MissingBraces -Xep:MultiVariableDeclaration</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- PostgreSQL's programs for these systems would double the size of the WAR, so only a build there adds them -->
     <profile>
       <id>macos</id>

@@ -2,8 +2,6 @@ package apidrive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import apidrive.app.launch.WarProcess;
-import apidrive.testing.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +9,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+
+import apidrive.app.launch.WarProcess;
+import apidrive.testing.Programs;
 
 /** Runs the shell commands of the documentation as a reader would. */
 public final class DocumentedCommands {

@@ -27,8 +27,8 @@ final class Cluster implements AutoCloseable {
     static final int COPIES = 3;
     /** How long a node may be dead before its chunks are copied elsewhere. */
     static final Duration HEAL_DELAY = Duration.ofSeconds(5);
-    /** With these settings, peers declare a silent node dead within this time. */
-    static final Duration DETECTION_TIME = Duration.ofSeconds(8);
+    /** Peers declare a silent node dead within this time. */
+    static final Duration DETECTION_TIME = Duration.ofSeconds(45);
     private static final int ZONES = 3;
     private static final int UNKNOWN = -1;
     private static final long POLL_MILLIS = 500;
@@ -55,9 +55,8 @@ final class Cluster implements AutoCloseable {
                             NodeId.of(Base64.getUrlDecoder().decode(key)).toString(), UNKNOWN)));
         }
         Map<String, String> common = new TreeMap<>(Map.of("--network", "failures", "--allow-private-peers", "true",
-                "--gossip-period", "PT0.2S", "--heal-delay", HEAL_DELAY.toString(), "--copies",
-                Integer.toString(COPIES),
-                "--ack", "2", "--slots", "1000000", "--weight", "1000", "--cache-bytes", "0", "--rate-chunks", "0"));
+                "--heal-delay", HEAL_DELAY.toString(), "--copies", Integer.toString(COPIES),
+                "--ack", "2", "--slots", "1000000", "--cache-bytes", "0", "--rate-chunks", "0"));
         if (isClosed) {
             common.put("--network-key-file", Files.writeString(folder.resolve("key"), Secret.random()).toString());
             // No full node tells these nodes a policy, so they assume a private drive with accounts.
@@ -73,6 +72,11 @@ final class Cluster implements AutoCloseable {
             node.setOptions(own);
         }
         Runtime.getRuntime().addShutdownHook(atExit);
+    }
+
+    /** Extends the duration of a fault until the peers have declared the node dead. */
+    static Duration untilDetected(Duration hold) {
+        return hold.compareTo(DETECTION_TIME) > 0 ? hold : DETECTION_TIME;
     }
 
     /** Starts all nodes and, if the build supports networks, waits until they know each other. */

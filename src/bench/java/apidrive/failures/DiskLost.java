@@ -20,7 +20,7 @@ final class DiskLost implements Fault {
         ClusterNode node = Fault.randomNode(cluster, random);
         node.kill();
         node.wipe();
-        Thread.sleep(hold.plus(Cluster.HEAL_DELAY).toMillis());
+        Thread.sleep(hold.plus(Cluster.DETECTION_TIME).plus(Cluster.HEAL_DELAY).toMillis());
         node.start();
         cluster.awaitStarted(node);
         return "node " + node.number() + ", then a fresh one in its place";

@@ -16,7 +16,7 @@ import apidrive.app.launch.Clients;
  */
 final class FaultRun implements AutoCloseable {
     private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(8);
-    private static final Duration MEMBERSHIP_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration MEMBERSHIP_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration COPIES_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(40);
     private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(30);

@@ -22,7 +22,7 @@ final class NetworkCut implements Fault {
         Collections.shuffle(order, new Random(random.nextLong()));
         Set<Integer> half = new TreeSet<>(order.subList(0, order.size() / 2));
         cluster.links().set(PeerLinks.State.CUT, (from, to) -> half.contains(from) != half.contains(to));
-        Thread.sleep(hold.compareTo(Cluster.DETECTION_TIME) > 0 ? hold.toMillis() : Cluster.DETECTION_TIME.toMillis());
+        Thread.sleep(Cluster.untilDetected(hold).toMillis());
         cluster.links().openAll();
         return half + " from the others";
     }

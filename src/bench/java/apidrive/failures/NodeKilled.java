@@ -14,7 +14,7 @@ final class NodeKilled implements Fault {
     public String inject(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
         ClusterNode node = Fault.randomNode(cluster, random);
         node.kill();
-        Thread.sleep(hold.toMillis());
+        Thread.sleep(Cluster.untilDetected(hold).toMillis());
         node.start();
         cluster.awaitStarted(node);
         return "node " + node.number();

@@ -13,7 +13,7 @@ final class NodePaused implements Fault {
     @Override
     public String inject(Cluster cluster, RandomGenerator random, Duration hold) throws Exception {
         ClusterNode node = Fault.randomNode(cluster, random);
-        Duration stopped = hold.compareTo(Cluster.DETECTION_TIME) > 0 ? hold : Cluster.DETECTION_TIME;
+        Duration stopped = Cluster.untilDetected(hold);
         node.pause();
         Thread.sleep(stopped.toMillis());
         node.resume();

@@ -180,7 +180,7 @@ final class AdminModule implements AutoCloseable {
                 new HistoryResource(history),
                 new JobResource(jobs, connection, lock, this::url, audit),
                 new DirectoryResource(connection, directoryStatus, lock, safety),
-                new DriveHealthResource(safety),
+                new DriveHealthResource(() -> safety.tolerance().safety()),
                 new SwitchResource(directoryModule.group(), safety::group, audit),
                 new ClientResource(database, traffic.quota(), traffic.limits(), clock, audit),
                 new ChunkAdminResource(table, storage.replication().chunks(), audit),

@@ -77,6 +77,6 @@ final class BackupModule implements AutoCloseable {
         MembershipModule network = storage.network();
         NetworkCapacity capacity = storage.objects().owners().networkCapacity();
         return !network.isClosed() ? List.of() : List.of(new RestoreRoute(storage.replication().chunks(),
-                network.view(), capacity, context.directory().connection()::state));
+                network.view(), capacity, context.directory().connection()::state).route());
     }
 }

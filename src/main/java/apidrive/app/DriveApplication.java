@@ -1,12 +1,12 @@
 package apidrive.app;
 
-import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
 import apidrive.http.StreamWriter;
+import com.google.common.base.Throwables;
 import org.glassfish.jersey.CommonProperties;
 import org.glassfish.jersey.server.ResourceConfig;
 import org.glassfish.jersey.server.ServerProperties;

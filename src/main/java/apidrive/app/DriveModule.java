@@ -272,7 +272,7 @@ final class DriveModule implements AutoCloseable {
                 new Keys(directory, database), new KeyDeletions(directory), new KeyListing(database),
                 new Multiparts(directory, database), new BucketAccess(directory, database), new BucketNames(database),
                 new BucketGuests(database), new AcceptedBuckets(database),
-                new BucketNotifications(directory, database), new Lifecycles(directory, database),
+                new BucketNotifications(database), new Lifecycles(directory, database),
                 new BucketLocks(directory, database), new VersionLocks(directory, database));
         Optional<ConfiguredKey> configured = context.config().protocols().s3Key()
                 .map(key -> new ConfiguredKey(key, database, access.storedPolicy(), storage.buckets()));

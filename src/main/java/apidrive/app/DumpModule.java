@@ -52,7 +52,7 @@ final class DumpModule {
         if (dumps.isPresent()) {
             context.health().poll(Topic.DUMP, new DumpCheck(context.directoryDatabase(), network.view()::size)::check);
         }
-        routes.add(releases);
+        routes.add(releases.route());
         if (isClosed) {
             routes.addAll(PeerDumps.routes(local, network.view(), context.directory().known()));
         }

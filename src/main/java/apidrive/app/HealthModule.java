@@ -40,7 +40,7 @@ final class HealthModule {
 
     /** Strangers in an open network get no report. */
     List<PeerRoute> routes() {
-        return network.isClosed() ? List.of(peers) : List.of();
+        return network.isClosed() ? List.of(peers.route()) : List.of();
     }
 
     void start(JobRunner jobs) {

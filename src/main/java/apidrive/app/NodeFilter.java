@@ -34,7 +34,6 @@ final class NodeFilter implements Filter {
     private static final String LIVE = "/health/live";
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    private final List<Object> parts = new ArrayList<>();
     private FilterConfig config;
     private Node node;
     private volatile String reason = "the node has not started yet; it may wait for its database";
@@ -49,11 +48,6 @@ final class NodeFilter implements Filter {
     /** Sets the error message that clients get while there is no node. */
     void setUnavailableReason(String text) {
         reason = text;
-    }
-
-    /** Returns the handlers, protocols, resources and providers that answer requests. */
-    List<Object> parts() {
-        return parts;
     }
 
     @Override
@@ -83,16 +77,12 @@ final class NodeFilter implements Filter {
         if (node == null || config == null) {
             return;
         }
-        DriveApplication application = new DriveApplication(node.resources());
-        ServletContainer resources = new ServletContainer(application);
+        ServletContainer resources = new ServletContainer(new DriveApplication(node.resources()));
         List<Filter> filters = new ArrayList<>(node.filters());
         filters.addAll(List.of(new PlainTypeFilter(), resources));
         for (Filter filter : filters) {
             filter.init(config);
         }
-        parts.addAll(node.handlers());
-        parts.addAll(node.protocols());
-        parts.addAll(application.getInstances());
         all = filters;
     }
 

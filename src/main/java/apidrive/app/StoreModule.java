@@ -58,7 +58,7 @@ final class StoreModule implements AutoCloseable {
         connectors.put(StoreKind.MEMBER, members.relay());
         if (network.isClosed()) {
             peerRoutes.addAll(PieceRoutes.of(localPieces, context.epochs()));
-            peerRoutes.add(members.relay());
+            peerRoutes.add(members.relay().route());
         }
         resources.add(members.resource(access.authenticator()));
     }

@@ -63,7 +63,7 @@ public final class BackupRun implements Closeable {
         List<RestorePoint> earlier = points.all().stream().filter(other -> other.number() < point.number()).toList();
         counts.expectedBytes = snapshot.bytes();
         long segments = copySegments(earlier.stream().filter(RestorePoint::isAlive).toList(), verifies);
-        Digest dump = DiskFiles.sha256(drafts.resolve(Snapshot.DUMP));
+        Digest dump = Digest.ofFile(drafts.resolve(Snapshot.DUMP));
         target.store(drafts.resolve(Snapshot.DUMP), point.name(RestorePoint.DUMP));
         target.store(drafts.resolve(Snapshot.FILE_INDEX), point.name(RestorePoint.FILE_INDEX));
         point.finish(new RestorePoint.Summary(snapshot.time(), snapshot.directory(), dump, segments, counts.bytes,

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 
 import apidrive.backup.source.Snapshot;
 import apidrive.backup.storage.BackupTarget;
-import apidrive.backup.storage.DiskFiles;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.problem.ProblemException;
@@ -113,7 +112,7 @@ public record RestorePoint(BackupTarget target, int number, Set<String> files) {
     }
 
     boolean hasIntactDump() throws IOException {
-        return files.contains(DUMP) && DiskFiles.sha256(fetch(DUMP)).equals(summary().orElseThrow().dump());
+        return files.contains(DUMP) && Digest.ofFile(fetch(DUMP)).equals(summary().orElseThrow().dump());
     }
 
     /** Passes the intact entries of the index to {@code visitor}, and returns their number. */

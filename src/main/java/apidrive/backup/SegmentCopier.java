@@ -111,6 +111,7 @@ final class SegmentCopier {
         }
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate")  // only one thread writes the counts
     private void add(Found segment) throws IOException {
         if (segment.failure() != null) {
             throw segment.failure();

@@ -10,6 +10,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
 import com.github.benmanes.caffeine.cache.Ticker;
+import com.google.common.collect.Comparators;
 
 /**
  * Caches frequently retrieved chunks, with a size limit and a TTL. The hottest chunks also have an
@@ -57,11 +58,7 @@ final class ChunkCache {
     void merge(InventoryEntry lease, Instant now) {
         chunks.asMap().computeIfPresent(lease.id(), (id, stored) -> !stored.isAlive(now) ? stored
                 : new StoredChunk(stored.chunk(), Math.max(stored.copies(), lease.copies()),
-                        later(stored.leasedUntil(), lease.leasedUntil()), stored.isPinned()));
-    }
-
-    private static Instant later(Instant one, Instant other) {
-        return one.isAfter(other) ? one : other;
+                        Comparators.max(stored.leasedUntil(), lease.leasedUntil()), stored.isPinned()));
     }
 
     void remove(ChunkId id) {

@@ -57,11 +57,6 @@ public record Put(Chunk chunk, int copies, boolean isFresh, Instant leasedUntil,
         return new Put(chunk, copies, true, Instant.EPOCH, hints, Set.of(pin), object, Set.of());
     }
 
-    /** A copy that a peer sends. */
-    public static Put copy(Chunk chunk, int copies, Instant leasedUntil, Set<UUID> pins) {
-        return new Put(chunk, copies, false, leasedUntil, List.of(), pins, Optional.empty(), Set.of());
-    }
-
     public Put withOwners(Set<String> ids) {
         return new Put(chunk, copies, isFresh, leasedUntil, hints, pins, object, ids);
     }

@@ -24,7 +24,7 @@
  *
  * <p>{@link ChunkService} is the entry point. Concurrent stores share a transaction
  * ({@link apidrive.common.batch.GroupCommit}), and each is answered after the commit was flushed. Retrievals are
- * answered from a {@link ChunkCache}, or share statements ({@link apidrive.common.batch.ReadBatcher}).
+ * answered from a {@link ChunkCache}, or share statements ({@link SharedReads}).
  * {@link LeaseRenewals} collects the leases that retrievals extend and writes them together.
  * {@link Inventory} lists chunks for peers and jobs.
  *

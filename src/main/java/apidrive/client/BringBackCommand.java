@@ -13,7 +13,6 @@ import apidrive.client.cli.Progress;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.http.NodeQuery;
-import apidrive.client.http.ServerResponse;
 import apidrive.client.login.ServerOptions;
 import apidrive.common.text.Formats;
 import apidrive.common.text.Phrases;
@@ -52,7 +51,7 @@ final class BringBackCommand extends Subcommand {
         LocalArguments.require(spec, "a path begins with the name of its space, as in ada/plan.txt");
         NodeQuery node = options.authenticated();
         if (point == null) {
-            ServerResponse.documents(node.get(node.server().restorePoints("")), "Points").forEach(found ->
+            node.get(node.server().restorePoints("")).documents("Points").forEach(found ->
                     print(found, "Bytes", "Time", "restore point " + Table.value(found, "Point")));
         } else if (lists || path.isEmpty()) {
             list(node);
@@ -67,7 +66,7 @@ final class BringBackCommand extends Subcommand {
         for (Optional<String> from = Optional.of(""); from.isPresent();) {
             Document page = node.get(node.server().restorePoints("/" + point + "/files?path="
                     + URLEncoder.encode(folder, UTF_8) + "&from=" + URLEncoder.encode(from.get(), UTF_8)));
-            ServerResponse.documents(page, "Entries")
+            page.documents("Entries")
                     .forEach(entry -> print(entry, "Size", "ModifiedAt", folder + Table.value(entry, "Name")));
             from = page.text("Next");
         }
@@ -81,7 +80,7 @@ final class BringBackCommand extends Subcommand {
             do {
                 Thread.sleep(POLL_MILLIS);
                 long before = state.number("Bytes").orElse(0);
-                state = ServerResponse.documents(node.get(node.server().restorePoints("/restores")), "Restores")
+                state = node.get(node.server().restorePoints("/restores")).documents("Restores")
                         .stream().filter(found -> found.text("Id").equals(id)).findAny().orElseThrow(() ->
                                 new CommandFailure(ExitCode.FAILED, "the server no longer knows this restore"));
                 progress.advance(state.number("Bytes").orElse(0) - before);

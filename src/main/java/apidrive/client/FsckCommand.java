@@ -73,10 +73,9 @@ final class FsckCommand extends Subcommand {
                     .with("Repair", repairs), TIMEOUT);
             checked.merge(COUNTED.getOrDefault(part, part), count(page, "Checked"), Long::sum);
             unknown += count(page, "Unknown");
-            for (Object finding : list(page, "Findings")) {
-                print((Document) finding, out);
-            }
-            list(page, "Unreachable").forEach(server -> unreachable.add(Table.printable(server.toString())));
+            page.documents("Findings").forEach(finding -> print(finding, out));
+            List<?> silent = page.get("Unreachable", List.class).orElse(List.of());
+            silent.forEach(server -> unreachable.add(Table.printable(server.toString())));
             Optional<String> next = page.text("Next");
             if (next.equals(after)) {
                 throw new CommandFailure(ExitCode.FAILED, admin.server() + ": it repeats the same page");
@@ -105,9 +104,5 @@ final class FsckCommand extends Subcommand {
 
     private static long count(Document page, String member) {
         return page.number(member).orElse(0);
-    }
-
-    private static List<?> list(Document page, String member) {
-        return page.get(member, List.class).orElse(List.of());
     }
 }

@@ -1,7 +1,6 @@
 package apidrive.client;
 
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
@@ -37,13 +36,11 @@ final class JoinCommand extends Subcommand {
     public Integer call() throws InterruptedException {
         Document answer = admin.send("POST", "join",
                 new Document().with("Urls", urls.stream().map(ServerUrl::toString).toList()), TIMEOUT);
-        List<?> listed = answer.get("Servers", List.class).orElseGet(List::of);
-        List<Document> servers = listed.stream()
-                .filter(Document.class::isInstance).map(Document.class::cast).toList();
+        List<Document> servers = answer.documents("Servers");
         long joined = servers.stream().filter(server -> server.get("Id").isPresent()).count();
         PrintWriter out = out();
         if (isJson) {
-            out.println(new String(Format.JSON.write(answer), StandardCharsets.UTF_8));
+            out.println(Format.toJson(answer));
         } else {
             servers.forEach(server ->
                     out.println(Table.value(server, "Url") + server.text("Id").map(id -> " joined, server "

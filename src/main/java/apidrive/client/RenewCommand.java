@@ -1,61 +1,33 @@
 package apidrive.client;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
-import java.util.stream.IntStream;
 
 import apidrive.client.chunks.LeaseRenewer;
-import apidrive.client.chunks.TransferOptions;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.LocalArguments;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
-import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.http.Http;
 import apidrive.common.manifest.Manifest;
-import apidrive.common.manifest.ManifestReader;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** {@code renew}: extends the leases of all copies. */
 @Command(name = "renew", description = "Extends the leases of the chunks of a manifest, on all their servers.",
         mixinStandardHelpOptions = true)
-final class RenewCommand extends Subcommand {
-    @Parameters(paramLabel = "FILE.apidrive", description = "The manifest.")
-    private Path manifestPath;
-
-    @Mixin
-    private ReadOptions options;
-
-    @Mixin
-    private TransferOptions transfer;
-
+final class RenewCommand extends ManifestCommand {
     @Override
     public Integer call() throws InterruptedException {
         LocalArguments.require(spec, "files on the drive stay until you remove them with apidrive rm");
-        Report report = new Report(transfer);
-        report.attempt(manifestPath.toString(), () -> {
-            List<Manifest> files = ManifestReader.read(Files.newInputStream(manifestPath));
-            try (Http http = transfer.http(options.tokens())) {
-                for (Manifest file : files) {
-                    report.attempt(file.name(), () -> renew(file, http, report));
-                }
-            }
-        });
-        return report.finish();
+        return runOnEachFile();
     }
 
-    private void renew(Manifest manifest, Http http, Report report) throws IOException, InterruptedException {
+    @Override
+    void run(Manifest manifest, Http http, Report report) throws IOException, InterruptedException {
         LeaseRenewer renewer;
-        long listedCopies = IntStream.range(0, manifest.count())
-                .mapToLong(order -> manifest.endpointsOf(order).length).sum();
-        try (Progress progress = transfer.itemProgress("renew " + manifest.name(), listedCopies)) {
+        try (Progress progress = transfer.itemProgress("renew " + manifest.name(), manifest.listedCopies())) {
             renewer = new LeaseRenewer(http, manifest, options.servers(), transfer, progress);
             renewer.run(transfer.connections(manifest.endpoints().size()));
         }

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 import apidrive.client.chunks.ExtraServerOptions;
 import apidrive.client.chunks.ManifestFile;
@@ -191,10 +190,8 @@ final class ReplicateCommand extends Subcommand {
     }
 
     private Replicator replicate(Manifest manifest, HttpClients clients, Report report) throws InterruptedException {
-        long listedCopies = IntStream.range(0, manifest.count())
-                .mapToLong(order -> manifest.endpointsOf(order).length).sum();
         Replicator replicator;
-        try (Progress progress = transfer.itemProgress("replicate " + manifest.name(), listedCopies)) {
+        try (Progress progress = transfer.itemProgress("replicate " + manifest.name(), manifest.listedCopies())) {
             replicator = replicate(manifest, clients, progress, true);
         }
         ReplicationResult result = new ReplicationResult(manifest.name(), copies);

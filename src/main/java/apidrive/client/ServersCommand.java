@@ -71,7 +71,7 @@ final class ServersCommand extends Subcommand {
 
     private void print(Document server, PrintWriter out) {
         if (isJson) {
-            out.print((printed++ == 0 ? "" : ",") + new String(Format.JSON.write(server), UTF_8));
+            out.print((printed++ == 0 ? "" : ",") + Format.toJson(server));
             return;
         }
         Document slots = server.get("Slots", Document.class).orElseGet(Document::new);

@@ -1,7 +1,5 @@
 package apidrive.client;
 
-import java.nio.charset.StandardCharsets;
-
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.login.ServerOptions;
@@ -24,7 +22,7 @@ final class SlotsCommand extends Subcommand {
     @Override
     public Integer call() throws InterruptedException {
         Document slots = options.query().get(options.server().slots());
-        out().println(isJson ? new String(Format.JSON.write(slots), StandardCharsets.UTF_8)
+        out().println(isJson ? Format.toJson(slots)
                 : "total " + value(slots, "Total") + "\nused " + value(slots, "Used")
                         + "\nfree " + value(slots, "Free") + "\nchunk size " + value(slots, "ChunkSize")
                         + "\nlifetime " + slots.text("Lifetime").flatMap(Durations::parse).map(Durations::text)

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
-import apidrive.client.http.ServerResponse;
 import apidrive.client.login.AdminOptions;
 import apidrive.common.health.Result;
 import apidrive.common.text.Phrases;
@@ -36,7 +35,7 @@ final class StatusCommand extends Subcommand {
         Document health = admin.health(TIMEOUT);
         out().println(Phrases.sentence(Table.value(health, "Headline")));
         out().println(Table.value(health, "Summary"));
-        ServerResponse.documents(health, "Checks").stream().filter(check -> listsAll || !has(check, Result.OK))
+        health.documents("Checks").stream().filter(check -> listsAll || !has(check, Result.OK))
                 .forEach(this::print);
         out().flush();
         if (has(health, Result.OK)) {

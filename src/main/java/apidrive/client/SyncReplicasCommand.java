@@ -57,8 +57,8 @@ final class SyncReplicasCommand extends Subcommand {
 
     /** Returns one string per peer: its id and the time of its last sync. A changed string means a new sync. */
     private static List<String> lastSyncs(Document status) {
-        return status.get("Sync", List.class).map(all -> ((List<?>) all).stream().map(Document.class::cast)
-                .map(peer -> Table.value(peer, "Id") + " " + Table.value(peer, "At")).toList()).orElse(List.of());
+        return status.documents("Sync").stream().map(peer -> Table.value(peer, "Id") + " " + Table.value(peer, "At"))
+                .toList();
     }
 
     private static long pendingCopies(Document status) {

@@ -1,8 +1,6 @@
 package apidrive.client;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,23 +8,18 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 import apidrive.client.chunks.ReplicaCounter;
-import apidrive.client.chunks.TransferOptions;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.LocalArguments;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Report;
-import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.http.Http;
 import apidrive.common.manifest.Manifest;
-import apidrive.common.manifest.ManifestReader;
 import apidrive.common.placement.Placement;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 
 /** {@code verify}: counts the live copies of each chunk. */
 @Command(name = "verify", description = {"Counts the live copies of the chunks of a manifest.",
@@ -34,11 +27,8 @@ import picocli.CommandLine.Parameters;
         "Downloads no chunks and renews no leases, unless a server supports no other check. Counts the copies on "
                 + "all servers of the network, not only on those in the manifest."},
         mixinStandardHelpOptions = true)
-final class VerifyCommand extends Subcommand {
+final class VerifyCommand extends ManifestCommand {
     private static final int WORST_SHOWN = 10;
-
-    @Parameters(paramLabel = "FILE.apidrive", description = "The manifest.")
-    private Path manifestPath;
 
     @Option(names = "--deep", description = "Retrieve every copy and check its bytes (this renews the leases).")
     private boolean deep;
@@ -47,35 +37,19 @@ final class VerifyCommand extends Subcommand {
             + "Default: ${DEFAULT-VALUE}.")
     private int copies;
 
-    @Mixin
-    private ReadOptions options;
-
-    @Mixin
-    private TransferOptions transfer;
-
     @Override
     public Integer call() throws InterruptedException {
         LocalArguments.require(spec, "to see whether your files are safe, run: apidrive storage");
         if (copies < 1) {
             throw new ParameterException(spec.commandLine(), "--copies must be at least 1");
         }
-        Report report = new Report(transfer);
-        report.attempt(manifestPath.toString(), () -> {
-            List<Manifest> files = ManifestReader.read(Files.newInputStream(manifestPath));
-            try (Http http = transfer.http(options.tokens())) {
-                for (Manifest file : files) {
-                    report.attempt(file.name(), () -> verify(file, http, report));
-                }
-            }
-        });
-        return report.finish();
+        return runOnEachFile();
     }
 
-    private void verify(Manifest manifest, Http http, Report report) throws IOException, InterruptedException {
+    @Override
+    void run(Manifest manifest, Http http, Report report) throws IOException, InterruptedException {
         ReplicaCounter counter;
-        long listedCopies = IntStream.range(0, manifest.count())
-                .mapToLong(order -> manifest.endpointsOf(order).length).sum();
-        try (Progress progress = transfer.itemProgress("verify " + manifest.name(), listedCopies)) {
+        try (Progress progress = transfer.itemProgress("verify " + manifest.name(), manifest.listedCopies())) {
             counter = new ReplicaCounter(http, manifest, deep, options.servers(), transfer, progress);
             counter.run(Placement.MAX_RANKED, transfer.connections(manifest.endpoints().size()));
         }

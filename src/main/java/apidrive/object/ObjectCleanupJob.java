@@ -33,8 +33,8 @@ public final class ObjectCleanupJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        boolean hasMore = Uploads.deleteExpired(database, now, BATCH) == BATCH
-                | objects.deleteExpired(now, BATCH) == BATCH;
-        return hasMore ? Duration.ZERO : INTERVAL;
+        boolean hasMoreUploads = Uploads.deleteExpired(database, now, BATCH) == BATCH;
+        boolean hasMoreObjects = objects.deleteExpired(now, BATCH) == BATCH;
+        return hasMoreUploads || hasMoreObjects ? Duration.ZERO : INTERVAL;
     }
 }

@@ -1,7 +1,5 @@
 package apidrive.object;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 
@@ -13,11 +11,11 @@ import apidrive.common.wire.Digest;
 public record Uploader(String subject) {
     /** A hash of root and subject, which nodes store and send. It allows deleting only this object. */
     public String proof(ChunkId root) {
-        return Digest.of((root + " " + subject).getBytes(UTF_8)).toString();
+        return Digest.ofText(root + " " + subject).toString();
     }
 
     /** Another hash of root and subject, which all replicas of the root store. It allows only changing the label. */
     public String labelProof(ChunkId root) {
-        return Digest.of(("label " + root + " " + subject).getBytes(UTF_8)).toString();
+        return Digest.ofText("label " + root + " " + subject).toString();
     }
 }

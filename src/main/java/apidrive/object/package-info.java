@@ -12,10 +12,10 @@
  * {@link apidrive.object.read.ObjectReader} opens an object, and {@link apidrive.object.read.ReadAhead} fetches its
  * leaves.
  *
- * <p>All chunks of an object get a new pin. An {@link apidrive.object.write.ObjectCommitter} then records the object
- * with its pin: as a file in the directory, or as a row of {@link ObjectPins} if it has no path. If the commit is
- * refused or times out, the pin is released. If the outcome is unknown, the pin stays, and
- * {@link apidrive.cluster.release.PinCollectorJob} later checks whether it is in use.
+ * <p>All chunks of an object get a new pin. The writer then commits the object with its pin
+ * ({@link apidrive.object.write.UncommittedObject}): as a file in the directory, or as a row of {@link ObjectPins} if
+ * it has no path. If the commit is refused or times out, the pin is released. If the outcome is unknown, the pin
+ * stays, and {@link apidrive.cluster.release.PinCollectorJob} later checks whether it is in use.
  *
  * <p>Each copy of a root chunk is stored with a row that holds the object's hashes, media type and file name.
  * {@link apidrive.object.read.ObjectLookup} searches this node's rows, then {@link ObjectPeers} asks the other nodes.

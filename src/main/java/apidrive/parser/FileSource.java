@@ -1,7 +1,5 @@
 package apidrive.parser;
 
-import java.util.Arrays;
-
 /** The bytes of a file, from which the node answers the reads of a parser process. */
 public record FileSource(long size, Ranges ranges) {
     /** Reads parts of the file. */
@@ -9,9 +7,5 @@ public record FileSource(long size, Ranges ranges) {
     public interface Ranges {
         /** Returns the bytes from {@code from}, inclusive, to {@code to}, exclusive. */
         byte[] read(long from, long to);
-    }
-
-    public static FileSource of(byte[] bytes) {
-        return new FileSource(bytes.length, (from, to) -> Arrays.copyOfRange(bytes, (int) from, (int) to));
     }
 }

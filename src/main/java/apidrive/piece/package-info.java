@@ -1,6 +1,6 @@
 /**
  * Keeps the contents of private spaces in stores instead of chunks: on desktop members, in clouds, or erasure-coded on
- * servers. {@link apidrive.directory.store} has the rows.
+ * servers. {@link apidrive.directory.features.store} has the rows.
  *
  * <p>{@link ByteStore} is the whole contract of a store; {@code server}, {@code desktop} and {@code cloud} implement
  * it. A store knows only random keys and encrypted pieces.

@@ -44,7 +44,6 @@ import apidrive.common.sql.DatabaseClock;
 import apidrive.common.sql.ExternalDisk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.base.connection.DirectoryIdentity;
 import apidrive.directory.features.store.StoreAddress;
 import apidrive.directory.features.store.StoreKind;
 import apidrive.directory.files.space.Spaces;
@@ -121,7 +120,7 @@ class ServerStoresIT extends ByteStoreContract {
     @Test
     void deletes_a_piece_only_with_its_directorys_current_signature() {
         DirectorySigner old = newDirectory();
-        DirectorySigner restored = new DirectoryIdentity(old.key(), 2);
+        DirectorySigner restored = new DirectorySigner(old.key(), 2);
         byte[] key = new byte[16];
         byte[] otherKey = bytes(16);
         String count = "SELECT count(*) FROM apidrive.piece_data WHERE directory = '" + old.key().id().uuid() + "'";
@@ -199,7 +198,7 @@ class ServerStoresIT extends ByteStoreContract {
     }
 
     private static DirectorySigner newDirectory() {
-        return new DirectoryIdentity(NodeKey.generate(new SecureRandom()), 1);
+        return new DirectorySigner(NodeKey.generate(new SecureRandom()), 1);
     }
 
     private static int post(URI url) {

@@ -9,10 +9,6 @@ import static apidrive.testing.TestFiles.share;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import apidrive.common.wire.Chunk;
-import apidrive.testing.Reply;
-import apidrive.testing.TestClient;
-import apidrive.testing.TestFiles;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +21,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+
+import apidrive.common.wire.Chunk;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -2,7 +2,6 @@ package apidrive.backup;
 
 import static apidrive.backup.TestBackups.SILENT;
 import static apidrive.backup.TestBackups.target;
-import static apidrive.client.http.ServerResponse.documents;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAdmin.adminSession;
 import static apidrive.testing.TestFiles.FILES;
@@ -122,7 +121,7 @@ class BringBackTest {
         List<String> listed = new ArrayList<>();
         for (Optional<String> from = Optional.of(""); from.isPresent();) {
             Document page = admin.ok("GET", "restore-points/" + point + "/files?path=bob/&from=" + from.get());
-            documents(page, "Entries").forEach(entry -> listed.add(entry.text("Name").orElseThrow()));
+            page.documents("Entries").forEach(entry -> listed.add(entry.text("Name").orElseThrow()));
             from = page.text("Next");
         }
 
@@ -195,7 +194,7 @@ class BringBackTest {
 
     private static Document bringBack(String path, String into) {
         Optional<String> id = request(path, into).ok().text("Id");
-        return await().until(() -> documents(admin.ok("GET", "restore-points/restores"), "Restores").stream()
+        return await().until(() -> admin.ok("GET", "restore-points/restores").documents("Restores").stream()
                 .filter(restore -> restore.text("Id").equals(id)).findAny().orElseThrow(),
                 restore -> !restore.get("IsRunning", Boolean.class).orElseThrow());
     }

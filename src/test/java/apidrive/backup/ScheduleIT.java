@@ -5,7 +5,6 @@ import static apidrive.backup.TestBackups.awaitBackup;
 import static apidrive.backup.TestBackups.lockedBucket;
 import static apidrive.backup.TestBackups.schedule;
 import static apidrive.backup.TestBackups.target;
-import static apidrive.client.http.ServerResponse.documents;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAdmin.adminSession;
 import static apidrive.testing.TestFiles.FILES;
@@ -227,7 +226,7 @@ class ScheduleIT {
     }
 
     private List<Long> points() {
-        return documents(admin.ok("GET", "restore-points"), "Points").stream()
+        return admin.ok("GET", "restore-points").documents("Points").stream()
                 .map(point -> point.number("Point").orElseThrow()).toList();
     }
 

@@ -4,6 +4,7 @@ import static apidrive.chunk.ChunkStoreContract.MONTH;
 import static apidrive.chunk.ChunkStoreContract.NOON;
 import static apidrive.chunk.ChunkStoreContract.chunk;
 import static apidrive.chunk.ChunkStoreContract.get;
+import static apidrive.chunk.ChunkStoreContract.peerCopy;
 import static apidrive.chunk.ChunkStoreContract.puts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -180,7 +181,7 @@ public abstract class InventoryContract {
         assertThat(inventory.release(held)).isZero();
         assertThat(chunks.slots().used()).isEqualTo(1);
         assertThat(get(chunks, chunk("kept").id(), NOON)).isPresent();
-        assertThat(chunks.put(List.of(Put.copy(chunk("chunk 7"), 3, END, Set.of())), MONTH.from(NOON)).get(0)
+        assertThat(chunks.put(List.of(peerCopy(chunk("chunk 7"), 3, END, Set.of())), MONTH.from(NOON)).get(0)
                 .refusal()).isEmpty();
         assertThat(get(chunks, chunk("chunk 7").id(), NOON)).isPresent();
     }

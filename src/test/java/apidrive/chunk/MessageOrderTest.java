@@ -3,6 +3,7 @@ package apidrive.chunk;
 import static apidrive.chunk.ChunkStoreContract.MONTH;
 import static apidrive.chunk.ChunkStoreContract.NOON;
 import static apidrive.chunk.ChunkStoreContract.chunk;
+import static apidrive.chunk.ChunkStoreContract.peerCopy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -63,7 +64,7 @@ class MessageOrderTest {
                 boolean isDeleted = random.nextBoolean();
                 for (Chunk one : chunks.subList(random.nextInt(CHUNKS / 2), CHUNKS / 2 + random.nextInt(CHUNKS / 2))) {
                     messages.add(() ->
-                            store.put(List.of(Put.copy(one, 3, Instant.EPOCH, Set.of(pin))), MONTH.from(NOON)));
+                            store.put(List.of(peerCopy(one, 3, Instant.EPOCH, Set.of(pin))), MONTH.from(NOON)));
                     if (!isDeleted) {
                         kept.computeIfAbsent(one.id(), id -> new HashSet<>()).add(pin);
                     }

@@ -2,6 +2,7 @@ package apidrive.chunk;
 
 import static apidrive.chunk.ChunkStoreContract.MONTH;
 import static apidrive.chunk.ChunkStoreContract.NOON;
+import static apidrive.chunk.ChunkStoreContract.peerCopy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -172,8 +173,8 @@ class StoreModelTest {
         return switch (random.nextInt(4)) {
             case 0 -> Put.leased(chunk, copies(), nodes.subList(0, random.nextInt(4)));
             case 1 -> Put.pinned(chunk, copies(), nodes.subList(0, random.nextInt(4)), pin(), Optional.empty());
-            case 2 -> Put.copy(chunk, copies(), lease(now), pins());
-            default -> Put.copy(chunk, copies(), lease(now), Set.of());
+            case 2 -> peerCopy(chunk, copies(), lease(now), pins());
+            default -> peerCopy(chunk, copies(), lease(now), Set.of());
         };
     }
 

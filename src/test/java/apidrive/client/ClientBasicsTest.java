@@ -89,7 +89,7 @@ class ClientBasicsTest {
         long now = 10;
         for (int i = 0; i < 6; i++) {
             server.recordFailure(now, now, "refused");
-            assertThat(server.isUsable(now)).isFalse();
+            assertThat(server.usableAt(now)).isGreaterThan(now);
             assertThat(server.isGivenUp()).isFalse();
             now = server.usableAt(now);
         }
@@ -116,13 +116,13 @@ class ClientBasicsTest {
         server.recordFailure(0, 0, "refused");
         long later = server.usableAt(0);
 
-        assertThat(server.isUsable(later)).isTrue();
+        assertThat(server.usableAt(later)).isEqualTo(later);
         server.recordStart();
-        assertThat(server.isUsable(later)).isFalse();
+        assertThat(server.usableAt(later)).isGreaterThan(later);
         server.recordEnd();
         server.recordSuccess(later, later + 1);
         server.recordStart();
-        assertThat(server.isUsable(later + 1)).isTrue();
+        assertThat(server.usableAt(later + 1)).isEqualTo(later + 1);
     }
 
     @Test
@@ -134,7 +134,7 @@ class ClientBasicsTest {
         server.recordSuccess(later, later + 1);
 
         assertThat(server.isGivenUp()).isFalse();
-        assertThat(server.isUsable(later + 1)).isTrue();
+        assertThat(server.usableAt(later + 1)).isEqualTo(later + 1);
     }
 
     @Test

@@ -29,7 +29,6 @@ import java.util.stream.Stream;
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNetwork;
 import apidrive.client.files.copy.Download;
-import apidrive.client.http.ServerResponse;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.EncryptedForm;
 import apidrive.directory.dumps.PlainDump;
@@ -240,7 +239,7 @@ class EncryptionIT {
                 .allMatch(answer -> answer.status() == 409 && answer.text().contains("pair"));
 
         kim.ok("PUT", members + "/lou", fakeEnvelope("k"));
-        assertThat(ServerResponse.documents(kim.ok("GET", members), "Entries"))
+        assertThat(kim.ok("GET", members).documents("Entries"))
                 .extracting(member -> member.get("HasKey", Boolean.class).orElseThrow())
                 .containsExactly(false, true, false);
         assertThat(lou.json("PUT", members + "/ada", fakeEnvelope("k")).text()).contains("you have not accepted");
@@ -482,7 +481,7 @@ class EncryptionIT {
     }
 
     private static List<String> storedNames(String space) {
-        return ServerResponse.documents(adaOnTheWeb.ok("GET", FILES + space + "/?recursive"), "Entries")
+        return adaOnTheWeb.ok("GET", FILES + space + "/?recursive").documents("Entries")
                 .stream().filter(entry -> entry.number("Size").isPresent())
                 .map(entry -> entry.text("Name").orElseThrow()).toList();
     }

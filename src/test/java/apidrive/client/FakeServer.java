@@ -2,8 +2,6 @@ package apidrive.client;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Instant;
@@ -27,6 +25,7 @@ import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
+import apidrive.testing.Ports;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
@@ -65,14 +64,7 @@ public final class FakeServer implements AutoCloseable {
     private FakeServer(String context) {
         this.context = context;
         SERVER_LOG.setLevel(Level.SEVERE);
-        try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        server.setExecutor(threads);
-        server.createContext("/", this::handle);
-        server.start();
+        server = Ports.serve(this::handle, threads);
     }
 
     public static FakeServer start() {

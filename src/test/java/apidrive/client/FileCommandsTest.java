@@ -22,7 +22,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
-import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.Table;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.files.FileMetadata;
@@ -341,7 +340,7 @@ class FileCommandsTest {
         Files.createSymbolicLink(folder.resolve("broken"), Path.of("none"));
         Files.createSymbolicLink(folder.resolve("device"), Path.of("/dev/null"));
         Files.createSymbolicLink(folder.resolve("loop"), folder);
-        write(Download.partialFile(folder.resolve("b"), FileDigest.ofText("whole")), "wh");
+        write(Download.partialFile(folder.resolve("b"), Digest.ofText("whole").toString()), "wh");
 
         assertThat(run("cp", "-r", folder, "drive:/skipping").code()).isZero();
 
@@ -444,7 +443,7 @@ class FileCommandsTest {
     }
 
     private static String describe(Path file) throws IOException {
-        return FileDigest.of(file) + " " + Files.getLastModifiedTime(file) + " " + Files.isExecutable(file);
+        return Digest.ofFile(file) + " " + Files.getLastModifiedTime(file) + " " + Files.isExecutable(file);
     }
 
     private static Path touch(Path file, String time, String permissions) throws IOException {

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 
 import apidrive.app.Shared;
 import apidrive.app.TestNode;
-import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.files.SecretFile;
@@ -374,7 +373,7 @@ class SyncCommandIT {
     @Test
     void a_download_resumes_from_its_partial_file() throws Exception {
         put("a", "12345");
-        Files.writeString(Download.partialFile(local.resolve("a"), FileDigest.ofText("12345")), "123");
+        Files.writeString(Download.partialFile(local.resolve("a"), Digest.ofText("12345").toString()), "123");
         List<String> ranges = new CopyOnWriteArrayList<>();
         proxy.with((route, exchange) -> {
             Optional.ofNullable(exchange.getRequestHeaders().getFirst("Range")).ifPresent(ranges::add);

@@ -31,7 +31,8 @@ public record SpaceTransfer(SpaceClient client, Protocol protocol, String method
             return (long) blocks * block.length;
         }
 
-        public void put(SpaceClient client, Protocol protocol, String path, HttpConnection connection) throws IOException {
+        public void put(SpaceClient client, Protocol protocol, String path, HttpConnection connection)
+                throws IOException {
             connection.send(client.head(protocol, "PUT", path, length(), sha256));
             for (int i = 1; i < blocks; i++) {
                 connection.send(block);

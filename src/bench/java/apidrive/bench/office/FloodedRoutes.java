@@ -92,7 +92,6 @@ final class FloodedRoutes {
                 + "</propfind>").getBytes(UTF_8);
         return inTurn(
                 number -> List.of(owner.search("file")),
-                number -> get("/docs/search.html?q=t+s+f+o+c+n+e+r"),
                 number -> List.of(put("pictures/" + number, numbered(picture, number)),
                         get(OWN + "pictures/" + number + "?thumbnail=96").get(0)),
                 number -> get(OWN + "noise.png?thumbnail=" + NOISE_PIXELS),

@@ -183,6 +183,6 @@ public final class NodeNetwork {
         return testbed.options("--network=" + name, "--url=" + urls.get(own), "--zone=zone-" + own,
                 "--join=" + String.join(",", urls.stream().filter(url -> !url.equals(urls.get(own))).toList()),
                 "--open-network=true", "--allow-private-peers=true", "--heal-delay=PT1S", "--repair-rate=64GiB",
-                "--copies=" + COPIES, "--ack=" + ack, "--cache-bytes=0", "--cached-slots=0", "--weight=1000");
+                "--copies=" + COPIES, "--ack=" + ack, "--cache-bytes=0");
     }
 }

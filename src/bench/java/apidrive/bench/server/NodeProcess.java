@@ -28,8 +28,8 @@ public final class NodeProcess implements Server {
     }
 
     /** Starts a node on the given port with the JVM options {@code java}, and waits until it is ready. */
-    public NodeProcess(Path folder, int port, Databases databases, String database, List<String> java, List<String> settings)
-            throws Exception {
+    public NodeProcess(Path folder, int port, Databases databases, String database, List<String> java,
+            List<String> settings) throws Exception {
         Files.createDirectories(folder);
         List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
         command.addAll(java);

@@ -65,7 +65,7 @@ public final class SignInResource {
     @GET
     @Path("session")
     public Document session(@Context HttpServletRequest request) {
-        return describe(authenticator.find(request), AuthHeaders.cookie(request, AuthHeaders.SESSION), request);
+        return describe(authenticator.find(request), AuthHeaders.cookie(request, AuthHeaders.SESSION));
     }
 
     @POST
@@ -161,12 +161,12 @@ public final class SignInResource {
             Function<Sessions.Device, Sessions.Opened> opening) {
         Sessions.Opened session = opening.apply(device);
         String secret = session.secret().text();
-        return Response.ok(describe(sessions.authenticate(secret), Optional.of(secret), request))
+        return Response.ok(describe(sessions.authenticate(secret), Optional.of(secret)))
                 .header(HttpHeaders.SET_COOKIE, authenticator.sessionCookie(request, session, device))
                 .header(HttpHeaders.SET_COOKIE, browsers.cookie(request, session.identity().requireAccount())).build();
     }
 
-    private Document describe(Optional<Identity> identity, Optional<String> cookie, HttpServletRequest request) {
+    private Document describe(Optional<Identity> identity, Optional<String> cookie) {
         String name = identity.map(Identity::name).orElse(null);
         boolean needsFactor = identity.isEmpty() && cookie.flatMap(sessions::authenticateForSetUp).isPresent();
         Optional<Account> account = identity.flatMap(Identity::account).map(id -> accounts.get(name));

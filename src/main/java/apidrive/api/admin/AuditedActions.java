@@ -15,7 +15,7 @@ public final class AuditedActions {
     }
 
     /** Runs {@code work} and returns its result. Records and rethrows its exception. */
-    public <T> T run(Audit.Actor actor, String action, String subject, Supplier<T> work) {
+    public <T> T call(Audit.Actor actor, String action, String subject, Supplier<T> work) {
         audit.add(actor, action, subject, BEGUN);
         try {
             T result = work.get();
@@ -25,5 +25,13 @@ public final class AuditedActions {
             audit.add(actor, action, subject, "failed: " + failure.getMessage());
             throw failure;
         }
+    }
+
+    /** Runs {@code work}, which has no result. Records and rethrows its exception. */
+    public void run(Audit.Actor actor, String action, String subject, Runnable work) {
+        call(actor, action, subject, () -> {
+            work.run();
+            return null;
+        });
     }
 }

@@ -82,8 +82,7 @@ public final class HistoryResource {
             Optional<MetricHistory.Sample> next = history.await(seen, HEARTBEAT);
             if (next.isPresent()) {
                 seen = next.get().at();
-                write(out, "data: " + new String(Format.JSON.write(describe(next.get())), StandardCharsets.UTF_8)
-                        + "\n\n");
+                write(out, "data: " + Format.toJson(describe(next.get())) + "\n\n");
             } else {
                 write(out, ":\n\n");  // a heartbeat, to detect closed connections
             }

@@ -24,18 +24,17 @@ public record SetupReport(NodeConfig config, String host, String contextPath, Op
 
     /** Returns the warnings, the gravest first. */
     public List<Document> warnings() {
-        return Stream.of(accessLog(), address(), plainHttp(), connector()).flatMap(Optional::stream)
-                .map(Warning::toDocument).toList();
+        return Stream.of(accessLog(), address(), plainHttp(), connector()).flatMap(Optional::stream).toList();
     }
 
-    private Optional<Warning> accessLog() {
-        return tomcat.filter(TomcatSettings::logsUrls).map(settings -> new Warning("access-log",
+    private Optional<Document> accessLog() {
+        return tomcat.filter(TomcatSettings::logsUrls).map(settings -> warning("access-log",
                 "Tomcat’s access log records the secrets of links",
                 "Anyone who reads that log can open the shared files. Remove the AccessLogValve from server.xml, "
                 + "restart Tomcat, and delete the old access logs."));
     }
 
-    private Optional<Warning> address() {
+    private Optional<Document> address() {
         URI url = config.publicUrl();
         Setting setting = urlSetting();
         boolean isMissing = tomcat.isPresent() && config.settings().text(setting).isEmpty();
@@ -43,18 +42,18 @@ public record SetupReport(NodeConfig config, String host, String contextPath, Op
         if (!isMissing && !isOnlyLocal && url.getRawPath().endsWith(contextPath)) {
             return Optional.empty();
         }
-        return Optional.of(new Warning("url", "Links and invitations begin with " + url,
+        return Optional.of(warning("url", "Links and invitations begin with " + url,
                 "Other people cannot open them. Set " + setting.environmentKey() + " to the address of the drive"
                 + (contextPath.isEmpty() ? "" : ", including " + contextPath) + ", and restart this server."));
     }
 
-    private Optional<Warning> plainHttp() {
+    private Optional<Document> plainHttp() {
         URI url = config.publicUrl();
         boolean isOneMachine = IS_LOOPBACK.test(url.getHost()) && IS_LOOPBACK.test(host);
         if (isOneMachine || "https".equalsIgnoreCase(url.getScheme())) {
             return Optional.empty();
         }
-        return Optional.of(new Warning("plain-http", "People sign in over plain HTTP",
+        return Optional.of(warning("plain-http", "People sign in over plain HTTP",
                 "Others on the network can read their passwords and files. Turn on HTTPS here or in a proxy, set "
                 + urlSetting().environmentKey() + " to the https address, and restart this server."));
     }
@@ -63,11 +62,16 @@ public record SetupReport(NodeConfig config, String host, String contextPath, Op
         return config.settings().text(Setting.PUBLIC_URL).isEmpty() ? Setting.URL : Setting.PUBLIC_URL;
     }
 
-    private Optional<Warning> connector() {
+    private Optional<Document> connector() {
         return tomcat.map(TomcatSettings::missingAttributes).filter(missing -> !missing.isEmpty())
-                .map(missing -> new Warning("connector",
+                .map(missing -> warning("connector",
                         "Tomcat can make sync apps and S3 programs fail",
                         "Set these attributes of the Connector in server.xml, and restart Tomcat: "
                         + String.join(" ", missing)));
+    }
+
+    /** {@code kind} is a fixed name for programs. {@code text} gives the consequence, and says what to do. */
+    private static Document warning(String kind, String title, String text) {
+        return new Document().with("Kind", kind).with("Title", title).with("Text", text);
     }
 }

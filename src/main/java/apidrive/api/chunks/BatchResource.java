@@ -37,6 +37,7 @@ import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
 import apidrive.http.FailureLog;
 import apidrive.http.limit.UploadRateLimit;
+import com.google.common.collect.Lists;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -81,42 +82,6 @@ public final class BatchResource {
     @Path("store")
     public StreamingOutput store(InputStream body, @Context HttpServletRequest httpRequest) {
         Owner owner = leases.owner(httpRequest);
-        return store(body, owner, httpRequest);
-    }
-
-    @POST
-    @Path("retrieve")
-    public StreamingOutput retrieve(InputStream body, @Context HttpServletRequest request) {
-        Owner owner = leases.owner(request);
-        List<Object> wanted = ids(body);
-        leases.requireStill(owner, request);
-        return out -> {
-            for (int from = 0; from < wanted.size(); from += ChunkStore.MAX_GET) {
-                answerEach(wanted.subList(from, Math.min(wanted.size(), from + ChunkStore.MAX_GET)), ids -> {
-                    leases.requireStill(owner, request);
-                    return chunks.retrieve(ids);
-                }, BatchResource::retrieved, out);
-            }
-        };
-    }
-
-    @POST
-    @Path("renew")
-    public StreamingOutput renew(InputStream body, @Context HttpServletRequest request) {
-        Owner owner = leases.owner(request);
-        List<Object> wanted = ids(body);
-        leases.requireStill(owner, request);
-        return out -> {
-            for (int from = 0; from < wanted.size(); from += RENEW_BATCH) {
-                answerEach(wanted.subList(from, Math.min(wanted.size(), from + RENEW_BATCH)), ids -> {
-                    leases.requireStill(owner, request);
-                    return leases.renew(ids, owner);
-                }, BatchResource::renewed, out);
-            }
-        };
-    }
-
-    private StreamingOutput store(InputStream body, Owner owner, HttpServletRequest httpRequest) {
         BsonSequence items = new BsonSequence(body, MAX_STORE_BYTES);
         List<byte[]> results = new ArrayList<>();  // encoded, which takes a quarter of the memory
         Deque<CompletableFuture<Document>> inFlight = new ArrayDeque<>();
@@ -135,6 +100,35 @@ public final class BatchResource {
         return out -> {
             for (byte[] result : results) {
                 out.write(result);
+            }
+        };
+    }
+
+    @POST
+    @Path("retrieve")
+    public StreamingOutput retrieve(InputStream body, @Context HttpServletRequest request) {
+        return answerIds(body, request, ChunkStore.MAX_GET, (ids, owner) -> chunks.retrieve(ids),
+                BatchResource::retrieved);
+    }
+
+    @POST
+    @Path("renew")
+    public StreamingOutput renew(InputStream body, @Context HttpServletRequest request) {
+        return answerIds(body, request, RENEW_BATCH, leases::renew, BatchResource::renewed);
+    }
+
+    /** Reads the ids in the body, and answers them with one {@code call} for each {@code batchSize} of them. */
+    private <T> StreamingOutput answerIds(InputStream body, HttpServletRequest request, int batchSize,
+            BiFunction<List<ChunkId>, Owner, Map<ChunkId, T>> call, BiFunction<ChunkId, T, Document> reply) {
+        Owner owner = leases.owner(request);
+        List<Object> wanted = ids(body);
+        leases.requireStill(owner, request);
+        return out -> {
+            for (List<Object> batch : Lists.partition(wanted, batchSize)) {
+                answerEach(batch, ids -> {
+                    leases.requireStill(owner, request);
+                    return call.apply(ids, owner);
+                }, reply, out);
             }
         };
     }

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import jakarta.servlet.http.HttpServletRequest;
-
 import apidrive.chunk.StoredChunk;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteConcern;
@@ -20,6 +18,7 @@ import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.http.auth.Authenticator;
 import apidrive.object.owner.OwnerLimits;
+import jakarta.servlet.http.HttpServletRequest;
 
 /** Gives chunks a lease that counts against the client's account or address. Thread-safe. */
 public record ClientLeases(ReplicatedChunks chunks, OwnerLimits limits, Authenticator authenticator) {

@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import jakarta.servlet.http.HttpServletRequest;
-
 import apidrive.chunk.ChunkInfo;
 import apidrive.chunk.ChunkProblems;
 import apidrive.chunk.StoredChunk;
@@ -32,6 +30,7 @@ import apidrive.http.UploadRequest;
 import apidrive.http.download.ByteRanges;
 import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Handler;
+import jakarta.servlet.http.HttpServletRequest;
 
 /** Stores and returns chunks as raw bytes for ordinary HTTP tools, with strong ETags, conditions and ranges. */
 public final class RawChunkHandler implements Handler {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import apidrive.common.gate.Admission;
+import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
 import apidrive.directory.base.right.Caller;
@@ -93,11 +94,8 @@ public final class ChangesHandler implements Handler {
     }
 
     private static void pause() {
-        try {
-            Thread.sleep(CHECK_INTERVAL.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw BUSY.because("the node is stopping", e);
+        if (!Threads.sleep(CHECK_INTERVAL)) {
+            throw BUSY.because("the node is stopping");
         }
     }
 

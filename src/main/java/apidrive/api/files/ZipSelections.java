@@ -22,7 +22,7 @@ final class ZipSelections {
 
     private record Selection(String address, byte[] body, Instant endsAt) {
         long bytes() {
-            return ENTRY_BYTES + body.length;
+            return (long) ENTRY_BYTES + body.length;
         }
     }
 

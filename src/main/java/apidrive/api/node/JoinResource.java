@@ -3,9 +3,9 @@ package apidrive.api.node;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import apidrive.cluster.release.DirectorySigner;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.base.connection.DirectoryIdentity;
 import apidrive.directory.people.join.JoinRequest;
 import apidrive.directory.people.join.JoinTokens;
 import jakarta.servlet.http.HttpServletRequest;
@@ -21,11 +21,11 @@ public final class JoinResource {
     public static final String PATH = "/api/drive/join";
 
     private final Supplier<JoinTokens> tokens;
-    private final Supplier<DirectoryIdentity> directory;
+    private final Supplier<DirectorySigner> directory;
     private final Function<HttpServletRequest, String> addresses;
 
     /** {@code tokens} throws if this node has none; {@code addresses} returns the address of a request's client. */
-    public JoinResource(Supplier<JoinTokens> tokens, Supplier<DirectoryIdentity> directory,
+    public JoinResource(Supplier<JoinTokens> tokens, Supplier<DirectorySigner> directory,
             Function<HttpServletRequest, String> addresses) {
         this.tokens = tokens;
         this.directory = directory;

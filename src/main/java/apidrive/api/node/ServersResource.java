@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import apidrive.api.admin.QueryParameters;
 import apidrive.chunk.ChunkService;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.member.LoadReport;
@@ -84,7 +85,7 @@ public final class ServersResource {
                 filter(zone, state).and(member -> !onlyConfirmed || confirmed.contains(member.id()));
         NodeId first = after.isEmpty() ? NodeId.LOWEST
                 : NodeId.parse(after).orElseThrow(() -> MALFORMED.because("after is not a server's id"));
-        int maxRows = limit(limit);
+        int maxRows = Math.max(1, Math.min(MAX_ROWS, QueryParameters.integer("limit", limit)));
         EntityTag tag = new EntityTag(salt + "-" + membership.table().revision()
                 + (onlyConfirmed ? "-" + confirmed.hashCode() : "") + (nearTo == null ? "" : "-" + today()), true);
         if (Conditions.isNotModified(request, '"' + tag.getValue() + '"')) {
@@ -181,14 +182,6 @@ public final class ServersResource {
         ServerState wanted = ServerState.parse(state).orElseThrow(() -> MALFORMED.because(
                 "state must be one of active, read-only, draining, suspect, dead, left"));
         return inZone.and(member -> ServerState.of(member) == wanted);
-    }
-
-    private static int limit(String text) {
-        try {
-            return (int) Math.max(1, Math.min(MAX_ROWS, Long.parseLong(text)));
-        } catch (NumberFormatException e) {
-            throw MALFORMED.because("limit is not a whole number", e);
-        }
     }
 
     private static String urlEncode(String text) {

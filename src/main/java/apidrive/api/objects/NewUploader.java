@@ -9,7 +9,6 @@ import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Subjects;
 import apidrive.directory.base.secret.Secret;
-import apidrive.directory.people.credential.Credentials;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
 import apidrive.object.Uploader;
@@ -32,7 +31,7 @@ record NewUploader(Uploader uploader, Owner owner, String newSecret, Audit.Actor
 
     /** Makes a disabling of the account wait, so that it finds the upload. Throws UNAUTHENTICATED after one. */
     void requireAccess(Connection connection) throws SQLException {
-        Credentials.lockAccount(connection, actor);
+        actor.lockAccount(connection);
         actor.requireAccess(connection);
     }
 }

@@ -20,6 +20,11 @@ import jakarta.servlet.http.HttpServletRequest;
 public final class SyncProtocol implements Protocol {
     private static final Set<String> FOLDERS = Set.of("/ocs", "/remote.php", "/index.php");
     private static final String BELOW = "/*";
+    /**
+     * The desktop app refuses a listing unless its type contains "application/xml; charset=utf-8". Tomcat removes the
+     * space before a charset, but not from a quoted value.
+     */
+    private static final String MULTISTATUS_TYPE = "application/xml; x=\"application/xml; charset=utf-8\"";
 
     private final Map<String, SyncRoutes.Route> routes;
     private final Authenticator authenticator;
@@ -51,6 +56,9 @@ public final class SyncProtocol implements Protocol {
             answer = route(call.path()).answer(call);
         } catch (IOException | RuntimeException e) {
             answer = Failures.of(e, http);
+        }
+        if (answer.status() == 207) {
+            answer.with("Content-Type", MULTISTATUS_TYPE);
         }
         return answer.header("Cache-Control").isPresent() ? answer
                 : answer.with("Cache-Control", "private, no-cache, no-transform");

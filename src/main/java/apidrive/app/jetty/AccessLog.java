@@ -1,7 +1,5 @@
 package apidrive.app.jetty;
 
-import apidrive.http.route.Route;
-import apidrive.http.route.RouteTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -9,6 +7,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.http.route.Route;
+import apidrive.http.route.RouteTable;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.RequestLog;
 import org.eclipse.jetty.server.RequestLogWriter;

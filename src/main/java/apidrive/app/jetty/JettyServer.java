@@ -34,7 +34,7 @@ public final class JettyServer {
     private static final int THREADS = 200;
     private static final int IDLE_THREADS = 8;
     private static final int THREAD_IDLE_MILLIS = 30_000;
-    /** Applies only during a request. Longer than any APIDRIVE_TRANSFER_PAUSE, which the node enforces itself. */
+    /** Applies only during a request. Longer than any pause in a transfer, which the node enforces itself. */
     private static final long REQUEST_IDLE_MILLIS = Duration.ofHours(25).toMillis();
     private static final int ACCEPT_QUEUE = 1024;  // if it is full, new connections are delayed by a second
     private static final int INPUT_BYTES = 72 * 1024;  // a request with a chunk fits into one read

@@ -79,6 +79,7 @@ final class TlsContext extends SslContextFactory.Server {
         return engine;
     }
 
+    @SuppressWarnings("ReferenceEquality")  // a reloaded certificate is a new object
     private synchronized SSLContext currentContext() {
         ServerCertificate current = certificates.get();
         if (current != loaded) {

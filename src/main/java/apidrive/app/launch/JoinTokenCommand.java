@@ -1,12 +1,11 @@
 package apidrive.app.launch;
 
+import java.io.PrintWriter;
+
 import apidrive.backup.keys.AdminAccess;
-import apidrive.client.cli.CommandFailure;
 import apidrive.client.login.AdminOptions;
 import apidrive.client.login.SessionOptions;
-import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,7 +15,6 @@ import picocli.CommandLine.ParseResult;
 /** {@code join-token}: prints a token with which one further node joins the drive. */
 @Command(name = "join-token")
 final class JoinTokenCommand {
-    private static final int FAILED = 1;
     private static final String STORAGE = "--storage";
 
     @Mixin
@@ -39,25 +37,10 @@ final class JoinTokenCommand {
         return spec;
     }
 
-    /** Runs the parsed command; returns its exit code. */
-    int run(ParseResult parsed) {
-        SettingOptions.apply(parsed);
+    void run(ParseResult parsed, PrintWriter out) throws InterruptedException {
         CommandLogs.silence();
-        CommandLine command = parsed.commandSpec().commandLine();
         boolean isForStorage = parsed.hasMatchedOption(STORAGE);
-        try {
-            command.getOut().println(parsed.hasMatchedOption("--server") ? admin.joinToken(isForStorage, session)
-                    : AdminAccess.joinToken(ConfigReader.ofProcess(), isForStorage));
-            return CommandLine.ExitCode.OK;
-        } catch (ConfigException e) {
-            command.getErr().println(e.getMessage());
-            return CommandLine.ExitCode.USAGE;
-        } catch (IllegalStateException | CommandFailure e) {
-            command.getErr().println("No token was made. " + e.getMessage());
-            return FAILED;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return FAILED;
-        }
+        out.println(parsed.hasMatchedOption("--server") ? admin.joinToken(isForStorage, session)
+                : AdminAccess.joinToken(ConfigReader.ofProcess(), isForStorage));
     }
 }

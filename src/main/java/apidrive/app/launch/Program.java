@@ -1,10 +1,15 @@
 package apidrive.app.launch;
 
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
 
 import apidrive.client.ApiDriveCommand;
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.common.config.ConfigException;
 import apidrive.common.tls.HelloExtensions;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
@@ -15,6 +20,11 @@ public final class Program {
     private static final String ADMIN_LINK = "admin-link";
     private static final String JOIN_TOKEN = "join-token";
     private static final Set<String> TRANSFERS = Set.of("put", "get", "verify");
+
+    /** A command that throws if it fails. */
+    private interface Action {
+        void run(ParseResult parsed, PrintWriter out) throws InterruptedException;
+    }
 
     private Program() {
     }
@@ -49,18 +59,37 @@ public final class Program {
             }
             var parent = last.commandSpec().parent();
             if (parent != null && parent.name().equals(DirectoryCommand.NAME)) {
-                return directory.run(last);
+                return runWithSettings(directory::run, last, "");
             }
             if (parent != null && parent.name().equals(KeysCommand.NAME)) {
-                return keys.run(last);
+                return runWithSettings(keys::run, last, "");
             }
             return switch (name) {
                 case SERVE -> serve.run(last);
-                case ADMIN_LINK -> adminLink.run(last);
-                case JOIN_TOKEN -> joinToken.run(last);
+                case ADMIN_LINK -> runWithSettings(adminLink::run, last, "No link was made. ");
+                case JOIN_TOKEN -> runWithSettings(joinToken::run, last, "No token was made. ");
                 default -> new CommandLine.RunLast().execute(parsed);
             };
         }).execute(args);
+    }
+
+    /** Applies the settings among the options, and returns the exit code. An error begins with {@code prefix}. */
+    private static int runWithSettings(Action action, ParseResult parsed, String prefix) {
+        SettingOptions.apply(parsed);
+        CommandLine command = parsed.commandSpec().commandLine();
+        try {
+            action.run(parsed, command.getOut());
+            return ExitCode.DONE;
+        } catch (ConfigException e) {
+            command.getErr().println(e.getMessage());
+            return ExitCode.USAGE;
+        } catch (IllegalStateException | UncheckedIOException | CommandFailure e) {
+            command.getErr().println(prefix + e.getMessage());
+            return ExitCode.FAILED;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ExitCode.FAILED;
+        }
     }
 
     private static ParseResult last(ParseResult parsed) {

@@ -44,12 +44,10 @@ final class ServeCommand {
 
     /** The command. Each setting of a node is an option. */
     CommandSpec spec() {
-        CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
-        spec.name("serve").mixinStandardHelpOptions(true);
-        spec.usageMessage().description("Starts a node and runs it until the process is stopped (SIGTERM, Ctrl-C).",
+        CommandSpec spec = SettingOptions.command("serve",
+                "Starts a node and runs it until the process is stopped (SIGTERM, Ctrl-C).",
                 "Each option can also be set in the environment (APIDRIVE_JDBC_URL for --jdbc-url) or in the "
                         + "properties file (jdbc-url = ...); an option overrides both.");
-        SettingOptions.addTo(spec);
         ExitOnEndOfInput.addTo(spec);
         return spec;
     }

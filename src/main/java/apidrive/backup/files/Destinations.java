@@ -16,6 +16,7 @@ import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.dumps.catalog.IndexedEntry;
 import apidrive.directory.files.listing.Listing;
+import apidrive.http.FileUrl;
 
 /** Chooses where a file or folder comes back: under its own name if that is free, and else beside the present one. */
 record Destinations(Database database, Caller caller) {
@@ -32,8 +33,8 @@ record Destinations(Database database, Caller caller) {
      * @param time of the restore point
      */
     FilePath choose(IndexedEntry entry, String path, Optional<String> into, Instant time) {
-        FilePath old = parse(path);
-        FilePath folder = into.map(text -> parse(text).asFolder()).orElseGet(() -> new FilePath(
+        FilePath old = FileUrl.parseDecoded(path);
+        FilePath folder = into.map(text -> FileUrl.parseDecoded(text).asFolder()).orElseGet(() -> new FilePath(
                 database.first(SPACE, row -> row.getString(1), entry.space()).orElseThrow(() -> FILE_NOT_FOUND
                         .because("the space " + old.space() + " has been deleted; name another folder to put it in")),
                 old.isTop() ? List.of() : old.parent().keys()));
@@ -65,10 +66,5 @@ record Destinations(Database database, Caller caller) {
             }
             return false;
         }
-    }
-
-    private static FilePath parse(String path) {
-        String[] parts = path.split("/", 2);
-        return FilePath.parse(parts[0], parts.length == 1 ? "" : parts[1]);
     }
 }

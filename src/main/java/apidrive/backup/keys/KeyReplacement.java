@@ -44,8 +44,10 @@ public final class KeyReplacement {
                 "This network is open, so each server has only a master key. Edit its file by hand."));
         this.masterFile = config.access().masterKeyFile();
         this.skipped = skipped.stream().map(url -> url.replaceFirst("/$", "")).collect(Collectors.toSet());
-        NodeKeys.read(config).master().orElseThrow(() -> new IllegalStateException(
-                "There is no master key in " + masterFile + ". Run this command on a full node, with its settings."));
+        if (NodeKeys.read(config).master().isEmpty()) {
+            throw new IllegalStateException("There is no master key in " + masterFile
+                    + ". Run this command on a full node, with its settings.");
+        }
     }
 
     /** Lists the keys of all nodes, and names the next step. */

@@ -68,7 +68,7 @@ public final class TokenJoin {
             throw new IllegalStateException("The keys cannot be saved (" + e + "). Set APIDRIVE_DATA to a lasting "
                     + "folder that this server may write to, and start again with the same token.");
         }
-        return ConfigReader.read(config.settings().withJoinedFile());
+        return ConfigReader.read(config.settings().withJoinedFile(), config.timings());
     }
 
     private boolean isDone() throws IOException {

@@ -25,7 +25,7 @@ import apidrive.directory.base.connection.DirectoryState;
  * key of a closed network, because no token works before the restore ends. The body is BSON: {@code Chunks}, a list of
  * {@link RestoredChunk}. The answer has the reachable {@code Nodes}, and their room for one copy in {@code Slots}.
  */
-public final class RestoreRoute implements PeerRoute {
+public final class RestoreRoute {
     public static final String PATH = "/api/peer/restore-chunks";
     /** The most chunks in one call. */
     public static final int MAX_CHUNKS = 32;
@@ -45,29 +45,16 @@ public final class RestoreRoute implements PeerRoute {
         this.directory = directory;
     }
 
-    @Override
-    public String path() {
-        return PATH;
+    public PeerRoute route() {
+        return new PeerRoute.Of(PATH, MAX_BYTES, false, this::handle);
     }
 
-    @Override
-    public int maxBytes() {
-        return MAX_BYTES;
-    }
-
-    @Override
-    public boolean isForMembers() {
-        return false;
-    }
-
-    @Override
-    public List<ByteBuffer> handle(NodeId sender, byte[] body) {
+    private List<ByteBuffer> handle(NodeId sender, byte[] body) {
         if (directory.get() != DirectoryState.RESTORING) {
             throw NOT_READY.because("this server does not wait for the restore of a backup");
         }
-        List<?> sent = Format.BSON.readDocument(body).get("Chunks", List.class).orElse(List.of());
-        List<CompletableFuture<WriteResult>> writes = sent.stream().filter(Document.class::isInstance)
-                .map(document -> store(RestoredChunk.of((Document) document))).toList();
+        List<CompletableFuture<WriteResult>> writes = Format.BSON.readDocument(body).documents("Chunks").stream()
+                .map(RestoredChunk::of).map(this::store).toList();
         writes.forEach(Futures::join);
         long nodes = 1 + network.reachable().stream().filter(node -> !node.equals(network.self())).count();
         return List.of(ByteBuffer.wrap(Format.BSON.write(

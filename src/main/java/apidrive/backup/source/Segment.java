@@ -13,8 +13,8 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 
 /**
- * Up to 4 MiB of the stored bytes of a {@link apidrive.directory.dumps.catalog.CatalogItem}. A backup stores a segment as a
- * node sends it, with big-endian numbers:
+ * Up to 4 MiB of the stored bytes of a {@link apidrive.directory.dumps.catalog.CatalogItem}. A backup stores a segment
+ * as a node sends it, with big-endian numbers:
  *
  * <pre>
  *  32 bytes  SHA-256 of all that follows

@@ -14,6 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
+import apidrive.backup.storage.DiskFiles;
 import apidrive.common.config.TemporaryFiles;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
@@ -64,10 +65,7 @@ public record Snapshot(String directory, Instant time, long bytes) {
             }
             zip.finish();
         } finally {
-            for (String name : FILES) {
-                Files.deleteIfExists(folder.resolve(name));
-            }
-            Files.delete(folder);
+            DiskFiles.deleteTree(folder);
         }
     }
 

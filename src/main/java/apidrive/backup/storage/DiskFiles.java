@@ -2,13 +2,10 @@ package apidrive.backup.storage;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -16,7 +13,6 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 import apidrive.common.os.Fsync;
-import apidrive.common.wire.Digest;
 
 /** Operations on local files. */
 public final class DiskFiles {
@@ -69,13 +65,5 @@ public final class DiskFiles {
         try (InputStream in = zip.getInputStream(entry)) {
             return in.readNBytes(maxBytes);
         }
-    }
-
-    public static Digest sha256(Path file) throws IOException {
-        MessageDigest digest = Digest.begin("SHA-256");
-        try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
-            Files.copy(file, out);
-        }
-        return Digest.ofBytes(digest.digest());
     }
 }

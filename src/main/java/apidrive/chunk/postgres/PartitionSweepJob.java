@@ -8,6 +8,7 @@ import apidrive.chunk.ChunkStore;
 import apidrive.chunk.Lease;
 import apidrive.common.job.Job;
 import apidrive.common.job.Progress;
+import apidrive.common.wire.Durations;
 
 /** Creates expiry partitions in advance, and drops expired ones. */
 public final class PartitionSweepJob implements Job {
@@ -26,8 +27,7 @@ public final class PartitionSweepJob implements Job {
     public PartitionSweepJob(ChunkStore store, Lease lease) {
         this.store = store;
         Duration wanted = lease.lifetime().dividedBy(30L * SWEEPS_PER_PARTITION);
-        Duration capped = wanted.compareTo(MAX_INTERVAL) > 0 ? MAX_INTERVAL : wanted;
-        this.interval = capped.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : capped;
+        this.interval = Durations.clamp(wanted, MIN_INTERVAL, MAX_INTERVAL);
     }
 
     @Override

@@ -42,7 +42,7 @@ final class PinRows {
         if (pins.isEmpty()) {
             return Set.of();
         }
-        return new HashSet<>(Sql.rows(connection, RELEASED, row -> row.getObject(1, UUID.class),
+        return new HashSet<>(Sql.rows(connection, RELEASED, Sql::uuid,
                 connection.createArrayOf("uuid", pins.toArray())));
     }
 

@@ -47,8 +47,7 @@ public final class PostgresPins implements PinOwners {
 
     @Override
     public List<UUID> after(UUID after, int limit) {
-        return database.inTransactionByIndex(connection ->
-                Sql.rows(connection, AFTER, row -> row.getObject(1, UUID.class), after, limit));
+        return database.inTransactionByIndex(connection -> Sql.rows(connection, AFTER, Sql::uuid, after, limit));
     }
 
     @Override
@@ -61,7 +60,7 @@ public final class PostgresPins implements PinOwners {
 
     @Override
     public List<UUID> unreachable() {
-        return database.rows(UNREACHABLE, row -> row.getObject(1, UUID.class));
+        return database.rows(UNREACHABLE, Sql::uuid);
     }
 
     @Override

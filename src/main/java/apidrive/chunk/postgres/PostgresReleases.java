@@ -70,7 +70,7 @@ public final class PostgresReleases implements Releases {
 
     @Override
     public List<UUID> due(Instant now, int limit) {
-        return database.autocommit(connection -> rows(connection, DUE, now, limit));
+        return database.autocommit(connection -> Sql.rows(connection, DUE, Sql::uuid, now, limit));
     }
 
     @Override
@@ -107,10 +107,6 @@ public final class PostgresReleases implements Releases {
     private static void markSearched(Connection connection, UUID pin, Instant now) throws SQLException {
         Sql.run(connection, SEARCHED, now.minus(SEARCH_SOON), (double) SEARCH_SOON.toSeconds(),
                 (double) SEARCH_AGAIN.toSeconds(), now.minus(SEARCH_AGAIN), pin);
-    }
-
-    private static List<UUID> rows(Connection connection, String sql, Object... values) throws SQLException {
-        return Sql.rows(connection, sql, row -> row.getObject(1, UUID.class), values);
     }
 
     private static Array pins(Connection connection, Collection<UUID> pins) throws SQLException {

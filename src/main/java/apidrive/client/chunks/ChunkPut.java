@@ -24,6 +24,7 @@ import apidrive.client.http.RequestFailure;
 import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
 import apidrive.common.wire.ChunkId;
+import apidrive.common.wire.Durations;
 
 /** Stores one chunk on several servers in parallel. If a server fails, tries another. */
 final class ChunkPut {
@@ -150,19 +151,12 @@ final class ChunkPut {
     /** Sets the hedge timer and the callback. Call it outside the lock, because the callback may run at once. */
     private void watch(Attempt attempt) {
         if (destination.mayHedge()) {
-            Future<?> hedgeTimer = http.after(hedgeDelay(attempt.candidate.server().expectedLatency()),
-                    () -> hedge(attempt));
+            Duration delay = Durations.clamp(attempt.candidate.server().expectedLatency().multipliedBy(HEDGE_FACTOR),
+                    MIN_HEDGE_DELAY, MAX_HEDGE_DELAY);
+            Future<?> hedgeTimer = http.after(delay, () -> hedge(attempt));
             attempt.answer.whenComplete((answer, failure) -> hedgeTimer.cancel(false));
         }
         attempt.answer.whenComplete((answer, failure) -> onResponse(attempt, answer, failure));
-    }
-
-    private static Duration hedgeDelay(Duration expected) {
-        Duration delay = expected.multipliedBy(HEDGE_FACTOR);
-        if (delay.compareTo(MIN_HEDGE_DELAY) < 0) {
-            return MIN_HEDGE_DELAY;
-        }
-        return delay.compareTo(MAX_HEDGE_DELAY) > 0 ? MAX_HEDGE_DELAY : delay;
     }
 
     private void hedge(Attempt attempt) {

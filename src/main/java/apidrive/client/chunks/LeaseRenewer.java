@@ -1,8 +1,6 @@
 package apidrive.client.chunks;
 
-import java.net.URI;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -32,12 +30,11 @@ public final class LeaseRenewer {
     private final Http http;
     private final Manifest manifest;
     private final Progress progress;
-    private final List<Server> servers = new ArrayList<>();
+    private final List<Server> servers;
     private RequestBatchers batchers;
     private final BitSet renewed = new BitSet();
     private final BitSet unreachable = new BitSet();
     private final NetworkFallback fallback;
-    private final TransferOptions transfer;
     private int renewedElsewhere;
     private int copies;
     private int missing;
@@ -50,16 +47,9 @@ public final class LeaseRenewer {
             Progress progress) {
         this.http = http;
         this.manifest = manifest;
-        this.transfer = transfer;
         this.progress = progress;
-        this.fallback = new NetworkFallback(http, manifest, extraServers, this::server);
-        for (URI endpoint : manifest.endpoints()) {
-            Optional<ServerUrl> url = ServerUrl.ofRetrieve(endpoint);
-            Server server = url.map(this::server)
-                    .orElseGet(() -> new Server(endpoint.toString(), transfer.retryTimeout(), progress::printNote));
-            url.ifPresent(known -> fallback.register(known, server));
-            servers.add(server);
-        }
+        this.fallback = new NetworkFallback(http, manifest, extraServers, transfer, progress);
+        this.servers = fallback.registerEndpoints();
     }
 
     /**
@@ -211,9 +201,5 @@ public final class LeaseRenewer {
 
     private RenewQuery renewalOf(int[] orders) {
         return new RenewQuery(http, IntStream.of(orders).mapToObj(manifest::id).toList());
-    }
-
-    private Server server(ServerUrl url) {
-        return new Server(url.toString(), transfer.retryTimeout(), progress::printNote);
     }
 }

@@ -1,10 +1,8 @@
 package apidrive.client.chunks;
 
 import java.io.IOException;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
@@ -16,6 +14,7 @@ import apidrive.client.http.Query;
 import apidrive.client.http.RequestBatchers;
 import apidrive.client.http.Server;
 import apidrive.client.http.ServerUrl;
+import apidrive.common.job.Futures;
 import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.PartialFile;
 
@@ -28,7 +27,7 @@ public final class ManifestDownload {
     private final PartialFile partialFile;
     private final Progress progress;
     private final NetworkFallback fallback;
-    private final List<Server> servers = new ArrayList<>();
+    private final List<Server> servers;
     private final List<String> lost = new ArrayList<>();
     private IOException writeFailure;
 
@@ -39,16 +38,8 @@ public final class ManifestDownload {
         this.manifest = manifest;
         this.partialFile = partialFile;
         this.progress = progress;
-        this.fallback = new NetworkFallback(http, manifest, extraServers,
-                url -> new Server(url.toString(), transfer.retryTimeout(), progress::printNote));
-        for (URI endpoint : manifest.endpoints()) {
-            Optional<ServerUrl> url = ServerUrl.ofRetrieve(endpoint);
-            Server server = new Server(url.map(ServerUrl::toString).orElse(endpoint.toString()),
-                    transfer.retryTimeout(),
-                    progress::printNote);
-            url.ifPresent(known -> fallback.register(known, server));
-            servers.add(server);
-        }
+        this.fallback = new NetworkFallback(http, manifest, extraServers, transfer, progress);
+        this.servers = fallback.registerEndpoints();
     }
 
     /** Returns the number of fetched chunks; throws a {@link CommandFailure} if some are still missing. */
@@ -89,7 +80,7 @@ public final class ManifestDownload {
 
     private void onResult(int order, byte[] data, Throwable failure) {
         if (failure != null) {
-            recordLoss(NetworkFallback.cause(failure).getMessage());
+            recordLoss(Futures.unwrap(failure).getMessage());
             return;
         }
         try {

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
 import apidrive.client.http.Candidates;
 import apidrive.client.http.Candidates.Candidate;
 import apidrive.client.http.Discovery;
@@ -39,22 +39,23 @@ final class NetworkFallback {
     private final Manifest manifest;
     private final List<ServerUrl> extraServers;
     private final Optional<ServerUrl> loginServer = Login.read().map(Login::server);
-    private final Function<ServerUrl, Server> newServer;
+    private final Function<String, Server> newServer;
     private final Map<ServerUrl, Server> servers = new ConcurrentHashMap<>();
     private CompletableFuture<Optional<NetworkView>> network;
 
     /** Asks {@code extraServers} in addition to the servers of the network. */
     NetworkFallback(Http http, Manifest manifest, List<ServerUrl> extraServers,
-            Function<ServerUrl, Server> newServer) {
+            TransferOptions transfer, Progress progress) {
         this.http = http;
         this.manifest = manifest;
         this.extraServers = extraServers;
-        this.newServer = newServer;
+        this.newServer = name -> new Server(name, transfer.retryTimeout(), progress::printNote);
     }
 
-    /** Registers a server of the manifest, so that its state is shared with the caller. */
-    void register(ServerUrl url, Server server) {
-        servers.put(url, server);
+    /** Returns a server for each endpoint of the manifest, in order. The fallback shares their state. */
+    List<Server> registerEndpoints() {
+        return manifest.endpoints().stream().map(endpoint -> ServerUrl.ofRetrieve(endpoint).map(this::server)
+                .orElseGet(() -> newServer.apply(endpoint.toString()))).toList();
     }
 
     /** Returns the network of the manifest's servers, which the first call discovers. */
@@ -96,11 +97,11 @@ final class NetworkFallback {
     /** Asks other servers after those of the manifest failed with {@code before}. A failure reports both errors. */
     private <T> CompletableFuture<T> findElsewhere(Query<T> query, int order, Throwable before) {
         return serversFor(order).thenApply(this::selectServers).thenCompose(found -> found.isEmpty()
-                ? CompletableFuture.<T>failedFuture(cause(before))
+                ? CompletableFuture.<T>failedFuture(Futures.unwrap(before))
                 : new HedgedRequest<>(http, query, candidates(found)).start().exceptionallyCompose(failure ->
                         CompletableFuture.failedFuture(new CommandFailure(ExitCode.INCOMPLETE,
-                                cause(before).getMessage() + "; also not found elsewhere in the network: "
-                                        + cause(failure).getMessage()))));
+                                Futures.unwrap(before).getMessage() + "; also not found elsewhere in the network: "
+                                        + Futures.unwrap(failure).getMessage()))));
     }
 
     /** Asks a few random servers of the network. */
@@ -124,13 +125,11 @@ final class NetworkFallback {
 
     private Candidates candidates(Set<ServerUrl> found) {
         List<Candidate> all = new ArrayList<>();
-        found.forEach(url ->
-                all.add(new Candidate(servers.computeIfAbsent(url, newServer), all.size(), url.retrieve())));
+        found.forEach(url -> all.add(new Candidate(server(url), all.size(), url.retrieve())));
         return new Candidates(all, Candidate::number);
     }
 
-    /** Unwraps a {@link CompletionException}. */
-    static Throwable cause(Throwable failure) {
-        return Futures.unwrap(failure);
+    private Server server(ServerUrl url) {
+        return servers.computeIfAbsent(url, unknown -> newServer.apply(url.toString()));
     }
 }

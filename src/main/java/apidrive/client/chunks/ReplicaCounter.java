@@ -62,8 +62,7 @@ public final class ReplicaCounter {
         this.isDeep = isDeep;
         this.transfer = transfer;
         this.progress = progress;
-        this.fallback = new NetworkFallback(http, manifest, extraServers,
-                url -> new Server(url.toString(), transfer.retryTimeout(), progress::printNote));
+        this.fallback = new NetworkFallback(http, manifest, extraServers, transfer, progress);
         this.live = new byte[manifest.count()];
         manifest.endpoints().forEach(this::endpointAt);
     }

@@ -22,6 +22,7 @@ import apidrive.client.http.RequestBatchers;
 import apidrive.client.http.Server;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.http.UploadRequestBody;
+import apidrive.common.job.Futures;
 import apidrive.common.manifest.Manifest;
 import apidrive.common.manifest.ManifestBuilder;
 import apidrive.common.wire.ChunkId;
@@ -81,7 +82,7 @@ public final class Replicator {
                 batchers.acquire(1);
                 copy(order, found).whenComplete((placed, failure) -> {
                     if (failure != null) {
-                        recordError(NetworkFallback.cause(failure).getMessage());
+                        recordError(Futures.unwrap(failure).getMessage());
                     }
                     batchers.release(1);
                 });

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
+import apidrive.common.wire.Digest;
+
 /** The bytes of an upload, which can be read again from any position, and what the server is told about them. */
 public interface UploadSource {
     long size() throws IOException;
@@ -49,7 +51,7 @@ public interface UploadSource {
 
         @Override
         public String sha256() throws IOException {
-            return FileDigest.of(file);
+            return Digest.ofFile(file).toString();
         }
 
         @Override

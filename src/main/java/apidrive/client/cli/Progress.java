@@ -66,6 +66,7 @@ public final class Progress implements Closeable {
     }
 
     /** Whether stderr is a terminal. */
+    @SuppressWarnings("SystemConsoleNull")  // Console.isTerminal() needs Java 22
     public static boolean isTerminal() {
         try {
             String target = Files.readSymbolicLink(STDERR).toString();

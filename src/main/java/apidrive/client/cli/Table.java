@@ -1,7 +1,5 @@
 package apidrive.client.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Locale;
@@ -30,7 +28,7 @@ public final class Table {
 
     /** A document as one line of JSON. */
     public static String json(Document document) {
-        return printable(new String(Format.JSON.write(document), UTF_8));
+        return printable(Format.toJson(document));
     }
 
     /** Escapes control characters, which a terminal would interpret. */

@@ -1,7 +1,6 @@
 package apidrive.client.cli;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +66,7 @@ public final class UserFolders {
     }
 
     private static Path stateFile(String kind, String... key) {
-        Digest name = Digest.of(String.join("\n", key).getBytes(StandardCharsets.UTF_8));
+        Digest name = Digest.ofText(String.join("\n", key));
         return folder("XDG_STATE_HOME", ".local/state").resolve(kind).resolve(name.toString());
     }
 

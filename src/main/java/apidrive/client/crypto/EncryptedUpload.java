@@ -11,9 +11,9 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
 
-import apidrive.client.chunks.FileDigest;
 import apidrive.client.chunks.UploadSource;
 import apidrive.common.wire.BulkInput;
+import apidrive.common.wire.Digest;
 import apidrive.common.wire.EncryptedForm;
 
 /** The encrypted form of a local file. It is computed as it is read, from any position and always the same. */
@@ -37,9 +37,9 @@ public final class EncryptedUpload implements UploadSource {
      * of the file: an interrupted upload can resume, a changed file gets a new key, and equal files look different.
      */
     public static EncryptedUpload of(SpaceKey key, Path file, String target) throws IOException {
-        String sha256 = FileDigest.of(file);
+        String sha256 = Digest.ofFile(file).toString();
         return new EncryptedUpload(key, file, sha256, Sealer.derive(key.secret(), HexFormat.of().parseHex(sha256),
-                "salt " + Files.getLastModifiedTime(file).toMillis() + " " + FileDigest.ofText(target)));
+                "salt " + Files.getLastModifiedTime(file).toMillis() + " " + Digest.ofText(target)));
     }
 
     @Override
@@ -65,8 +65,8 @@ public final class EncryptedUpload implements UploadSource {
     /** Also checks that the file still has the digest in the header; otherwise no client could read the upload. */
     @Override
     public String sha256() throws IOException {
-        MessageDigest plain = FileDigest.begin();
-        MessageDigest stored = FileDigest.begin();
+        MessageDigest plain = Digest.begin("SHA-256");
+        MessageDigest stored = Digest.begin("SHA-256");
         stored.update(cipher.header(plainSha256));
         try (InputStream in = Files.newInputStream(file)) {
             for (long number = 0; number < FileCipher.segments(plainSize); number++) {
@@ -75,10 +75,10 @@ public final class EncryptedUpload implements UploadSource {
                 stored.update(seal(number, segment));
             }
         }
-        if (!FileDigest.finish(plain).equals(plainSha256)) {
+        if (!HexFormat.of().formatHex(plain.digest()).equals(plainSha256)) {
             throw changed();
         }
-        return FileDigest.finish(stored);
+        return HexFormat.of().formatHex(stored.digest());
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.util.Optional;
 
 import apidrive.client.cli.Table;
 import apidrive.client.http.NodeQuery;
-import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
 import apidrive.common.wire.Document;
 
@@ -43,7 +42,7 @@ record KeyRoutes(NodeQuery query) {
     }
 
     List<Member> members(String space) throws InterruptedException {
-        return ServerResponse.documents(query.get(url(space, "/members")), "Entries").stream()
+        return query.get(url(space, "/members")).documents("Entries").stream()
                 .map(member -> new Member(Table.value(member, "Name"), member.bytes("PublicKey"),
                         member.get("HasKey", Boolean.class).orElse(false))).toList();
     }

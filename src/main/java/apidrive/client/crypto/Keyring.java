@@ -9,12 +9,12 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 
-import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.UserFolders;
 import apidrive.client.http.ServerUrl;
+import apidrive.common.wire.Digest;
 
 /**
  * What this computer knows about the encrypted spaces of a server: one file per space, which only its owner can read.
@@ -104,11 +104,11 @@ public record Keyring(ServerUrl server) {
     }
 
     private Path file(String space) {
-        return folder().resolve(prefix() + FileDigest.ofText(space) + SUFFIX);
+        return folder().resolve(prefix() + Digest.ofText(space) + SUFFIX);
     }
 
     private String prefix() {
-        return FileDigest.ofText(server.toString()) + "-";
+        return Digest.ofText(server.toString()) + "-";
     }
 
     private static CommandFailure unreadable(IOException cause) {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Table;
-import apidrive.client.http.ServerResponse;
 import apidrive.common.wire.Document;
 
 /** The answer to {@code GET /api/drive/encryption}: the keys of an account as the server reports them, unverified. */
@@ -25,7 +24,7 @@ public record ServerKeys(Document document) {
     }
 
     List<Space> spaces() {
-        return ServerResponse.documents(document, "Spaces").stream().map(space -> new Space(Table.value(space, "Name"),
+        return document.documents("Spaces").stream().map(space -> new Space(Table.value(space, "Name"),
                 Base64.getEncoder().encodeToString(space.bytes("KeyId").orElse(new byte[0])),
                 Table.value(space, "Sender"), space.bytes("Envelope"))).toList();
     }

@@ -142,7 +142,7 @@ public final class DriveFiles {
             if (page.get("Entries", List.class).isEmpty()) {
                 throw new CommandFailure(ExitCode.FAILED, server() + " did not answer with a listing of " + folder);
             }
-            ServerResponse.documents(page, "Entries").forEach(entry -> entries.accept(
+            page.documents("Entries").forEach(entry -> entries.accept(
                     new DriveFile(entry, () -> info(folder.child(entry.text("Name").orElse(""))))));
             after = page.text("Next");
         }

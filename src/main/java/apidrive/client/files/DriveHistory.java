@@ -34,7 +34,7 @@ public final class DriveHistory {
         while (after.isPresent()) {
             Document page = requireSuccess(top, requests.get(top, "?trash&limit=1000&after=" + after.get()))
                     .document();
-            for (Document item : ServerResponse.documents(page, "Entries")) {
+            for (Document item : page.documents("Entries")) {
                 Optional<Document> plain =
                         files.decryption(top).map(one -> one.trashItem(item)).orElse(Optional.of(item));
                 plain.ifPresent(items);

@@ -6,7 +6,6 @@ import java.util.OptionalLong;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
-import apidrive.client.http.ServerResponse;
 import apidrive.client.login.ServerOptions;
 import apidrive.common.text.Formats;
 import apidrive.common.wire.Document;
@@ -33,7 +32,7 @@ public final class SpacesCommand extends Subcommand {
         if (!isJson) {
             out.printf(ROW, "FILES", "VERSIONS", "TRASH", "QUOTA", "PATH");
         }
-        for (Document space : ServerResponse.documents(account, "Spaces")) {
+        for (Document space : account.documents("Spaces")) {
             if (isJson) {
                 out.println(Table.json(space));
             } else {

@@ -195,7 +195,7 @@ public final class HifadhiAdapter {
     }
 
     private List<Instance> list() throws IOException {
-        Document list = Format.JSON.readDocument(http.call("GET", gossip, "registered_instances").getBytes(UTF_8));
+        Document list = Format.parseJson(http.call("GET", gossip, "registered_instances"));
         return list.members().entrySet().stream().map(entry -> instance(entry.getKey(), (Document) entry.getValue()))
                 .sorted(Comparator.comparing(Instance::name)).toList();
     }

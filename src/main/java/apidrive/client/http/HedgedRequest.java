@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.http.Candidates.Candidate;
+import apidrive.common.wire.Durations;
 
 /**
  * Sends a query to one server after another until one gives a valid answer. If a server is slow, sends the query to a
@@ -123,18 +124,11 @@ public final class HedgedRequest<T> {
             other = candidates.fastestWaiting(UNKNOWN_LATENCY);
         }
         other.ifPresent(expected -> {
-            var hedgeTimer = http.after(hedgeDelay(expected), () -> hedge(attempt));
+            Duration delay = Durations.clamp(expected.multipliedBy(HEDGE_FACTOR), MIN_HEDGE_DELAY, MAX_HEDGE_DELAY);
+            var hedgeTimer = http.after(delay, () -> hedge(attempt));
             attempt.answer().whenComplete((answer, failure) -> hedgeTimer.cancel(false));
         });
         attempt.answer().whenComplete((answer, failure) -> onResponse(attempt, answer, failure));
-    }
-
-    private static Duration hedgeDelay(Duration expected) {
-        Duration delay = expected.multipliedBy(HEDGE_FACTOR);
-        if (delay.compareTo(MIN_HEDGE_DELAY) < 0) {
-            return MIN_HEDGE_DELAY;
-        }
-        return delay.compareTo(MAX_HEDGE_DELAY) > 0 ? MAX_HEDGE_DELAY : delay;
     }
 
     private void hedge(Attempt slow) {

@@ -89,41 +89,34 @@ public final class Http implements Closeable {
     }
 
     public CompletableFuture<ServerResponse> get(URI url, int maxBytes) {
-        return send(request(url, "GET", BodyPublishers.noBody()).header("Accept", Format.JSON_TYPE),
-                collectBody(maxBytes));
+        return exchange("GET", url, BodyPublishers.noBody(), Map.of("Accept", Format.JSON_TYPE), maxBytes);
     }
 
     /** Sends a JSON document and expects a JSON answer. */
     CompletableFuture<ServerResponse> sendJson(String method, URI url, byte[] body, int maxBytes) {
-        return send(request(url, method, BodyPublishers.ofByteArray(body)).header("Content-Type", Format.JSON_TYPE)
-                .header("Accept", Format.JSON_TYPE), collectBody(maxBytes));
+        return exchange(method, url, BodyPublishers.ofByteArray(body),
+                Map.of("Content-Type", Format.JSON_TYPE, "Accept", Format.JSON_TYPE), maxBytes);
     }
 
     public CompletableFuture<ServerResponse> head(URI url) {
-        return send(request(url, "HEAD", BodyPublishers.noBody()), collectBody(0));
+        return exchange("HEAD", url, BodyPublishers.noBody(), Map.of(), 0);
     }
 
     /** Sends a request with these headers; accepts an answer of at most {@code maxBytes}. */
     public CompletableFuture<ServerResponse> exchange(String method, URI url, BodyPublisher body,
             Map<String, String> headers, int maxBytes) {
-        HttpRequest.Builder request = request(url, method, body);
-        headers.forEach(request::header);
-        return send(request, collectBody(maxBytes));
+        return send(request(url, method, body, headers), collectBody(maxBytes));
     }
 
     /** Sends a request with no body and a long timeout, because the server may have to read or rewrite whole files. */
     public CompletableFuture<ServerResponse> slowExchange(String method, URI url, Map<String, String> headers,
             int maxBytes) {
-        HttpRequest.Builder request = request(url, method, BodyPublishers.noBody());
-        headers.forEach(request::header);
-        return send(request, collectBody(maxBytes), SLOW_TIMEOUT);
+        return send(request(url, method, BodyPublishers.noBody(), headers), collectBody(maxBytes), SLOW_TIMEOUT);
     }
 
     /** Sends a GET with these headers, and passes the response body to {@code handler}. */
     public CompletableFuture<ServerResponse> read(URI url, Map<String, String> headers, BodyHandler<byte[]> handler) {
-        HttpRequest.Builder request = request(url, "GET", BodyPublishers.noBody());
-        headers.forEach(request::header);
-        return send(request, handler);
+        return send(request(url, "GET", BodyPublishers.noBody(), headers), handler);
     }
 
     /**
@@ -132,9 +125,7 @@ public final class Http implements Closeable {
      */
     public Optional<RequestFailure> stream(URI url, Map<String, String> headers, int status, StreamedBody body)
             throws InterruptedException {
-        HttpRequest.Builder request = request(url, "GET", BodyPublishers.noBody());
-        headers.forEach(request::header);
-        CompletableFuture<ServerResponse> exchange = send(request,
+        CompletableFuture<ServerResponse> exchange = send(request(url, "GET", BodyPublishers.noBody(), headers),
                 head -> head.statusCode() == status ? body : collectBody(MAX_CHUNK_ANSWER).apply(head), SLOW_TIMEOUT);
         while (true) {
             long before = body.written();
@@ -177,12 +168,15 @@ public final class Http implements Closeable {
         executor.shutdown();
     }
 
-    private static HttpRequest.Builder request(URI url, String method, BodyPublisher body) {
-        return HttpRequest.newBuilder(url).method(method, body);
+    private static HttpRequest.Builder request(URI url, String method, BodyPublisher body,
+            Map<String, String> headers) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(url).method(method, body);
+        headers.forEach(request::header);
+        return request;
     }
 
     private static HttpRequest.Builder bson(URI url, BodyPublisher body) {
-        return request(url, "POST", body).header("Content-Type", Format.BSON_TYPE).header("Accept", Format.BSON_TYPE);
+        return request(url, "POST", body, Map.of("Content-Type", Format.BSON_TYPE, "Accept", Format.BSON_TYPE));
     }
 
     /** Collects a body of at most {@code maxBytes}. */

@@ -51,12 +51,7 @@ public final class Server {
         return name;
     }
 
-    /** Whether a request may start now. After a failure, only one request runs at a time. */
-    public synchronized boolean isUsable(long now) {
-        return usableAt(now) <= now;
-    }
-
-    /** Returns when to check {@link #isUsable} again. */
+    /** Returns {@code now} if a request may start, or else when to ask again. After a failure, one runs at a time. */
     public synchronized long usableAt(long now) {
         if (isPaused && pausedUntil - now > 0) {
             return pausedUntil;

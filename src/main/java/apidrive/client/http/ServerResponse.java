@@ -54,12 +54,6 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
                 && problem().map(Problem.OUTCOME_UNKNOWN::equals).orElse(true);
     }
 
-    /** The documents in the array with this name. */
-    public static List<Document> documents(Document parent, String name) {
-        List<?> values = parent.get(name, List.class).orElse(List.of());
-        return values.stream().filter(Document.class::isInstance).map(Document.class::cast).toList();
-    }
-
     /** Returns the servers that have the stored chunk, according to this response. Skips invalid URLs. */
     public List<ServerUrl> replicas() {
         List<String> reported = result != null

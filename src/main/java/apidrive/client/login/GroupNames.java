@@ -23,7 +23,7 @@ public record GroupNames(Http http, ServerUrl server) {
         String[] names = path.path().split("/", 2);
         String first = names[0].replaceFirst("^@", "");
         String rest = names.length > 1 ? names[1] : "";
-        return account().stream().flatMap(answer -> ServerResponse.documents(answer.document(), "Spaces").stream())
+        return account().stream().flatMap(answer -> answer.document().documents("Spaces").stream())
                 .flatMap(space -> space.text("Name").stream())
                 .filter(name -> name.equalsIgnoreCase(first) && !name.equals(account))
                 .findFirst().map(group -> new DrivePath(Optional.of(group), rest));

@@ -4,7 +4,6 @@ import java.io.PrintWriter;
 import java.util.List;
 
 import apidrive.client.cli.Table;
-import apidrive.client.http.ServerResponse;
 import apidrive.common.text.Formats;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Durations;
@@ -28,7 +27,7 @@ final class StatusText {
         status.text("Error").ifPresent(error -> out.println("Moving is stuck: " + Table.printable(error)));
         printCount(status, "DegradedStripes", "Stripes to repair: ", out);
         printCount(status, "UnreadableStripes", "Stripes that cannot be read: ", out);
-        List<Document> stores = ServerResponse.documents(status, "Stores").stream()
+        List<Document> stores = status.documents("Stores").stream()
                 .filter(store -> !Table.value(store, "Kind").equals("server") || store.number("Pieces").orElse(0) > 0)
                 .toList();
         if (!stores.isEmpty()) {

@@ -8,7 +8,6 @@ import java.util.Optional;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.http.ServerPage;
-import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -41,7 +40,7 @@ final class StoreOptions extends SpaceOptions {
     /** Returns the URL of the store with this name, followed by {@code suffix}. Throws a {@link CommandFailure}. */
     URI storeUrl(String name, String suffix) throws InterruptedException {
         List<Document> stores = isShared() ? sharedStores()
-                : ServerResponse.documents(authenticated().get(spaceUrl("")), "Stores");
+                : authenticated().get(spaceUrl("")).documents("Stores");
         String id = stores.stream()
                 .filter(store -> store.get("IsShared", Boolean.class).orElse(false) == isShared)
                 .filter(store -> !store.text("State").orElse("").equals("removing"))

@@ -10,7 +10,6 @@ import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.files.DrivePath;
 import apidrive.client.http.NodeQuery;
-import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.login.SessionOptions;
 import apidrive.common.wire.Document;
@@ -40,7 +39,7 @@ public final class WebhookCommand extends Subcommand {
     @Override
     public Integer call() throws InterruptedException {
         URI list = url(options, options.space(), "");
-        session.runForStores(options.authenticated(), query -> ServerResponse.documents(query.get(list), "Webhooks")
+        session.runForStores(options.authenticated(), query -> query.get(list).documents("Webhooks")
                 .forEach(webhook -> out().println(isJson ? Table.json(webhook) : line(webhook))));
         return ExitCode.DONE;
     }

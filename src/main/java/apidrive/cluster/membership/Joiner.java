@@ -21,6 +21,7 @@ import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Outage;
+import com.google.common.collect.Comparators;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -134,8 +135,7 @@ final class Joiner {
                 if (isAlone.getAsBoolean()) {
                     storedUrls.get().forEach(this::join);
                 }
-                Duration doubled = pause.multipliedBy(2);
-                Duration backOff = doubled.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : doubled;
+                Duration backOff = Comparators.min(pause.multipliedBy(2), MAX_PAUSE);
                 pause = isAlone.getAsBoolean() ? backOff : SEED_CHECK_INTERVAL;
                 nextAttempt = System.nanoTime()
                         + (long) (pause.toNanos() * ThreadLocalRandom.current().nextDouble(0.5, 1));

@@ -30,7 +30,7 @@ public final class PinReleaseJob implements Job {
      * @param pins    commits only while this node holds the lock
      * @param confirm commits a write under the lock, or throws
      */
-    public record Locked(DirectoryPins pins, Supplier<? extends DirectorySigner> signer, Runnable confirm) {
+    public record Locked(DirectoryPins pins, Supplier<DirectorySigner> signer, Runnable confirm) {
     }
 
     private final Locked directory;

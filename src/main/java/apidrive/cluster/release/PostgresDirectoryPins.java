@@ -80,7 +80,8 @@ public final class PostgresDirectoryPins implements DirectoryPins {
     @Override
     public Set<UUID> released(Collection<UUID> pins) {
         return directory.inTransactionByIndex(connection -> {
-            Set<UUID> released = Set.copyOf(rows(connection, CONFIRM_RELEASED, array(connection, pins)));
+            Set<UUID> released =
+                    Set.copyOf(Sql.rows(connection, CONFIRM_RELEASED, Sql::uuid, array(connection, pins)));
             List<UUID> needed = needed(connection, pins);
             Set<UUID> unknown = new TreeSet<>(pins);
             unknown.removeAll(released);
@@ -93,8 +94,8 @@ public final class PostgresDirectoryPins implements DirectoryPins {
 
     @Override
     public void releaseDue(Instant dueBy, int limit) {
-        directory.inTransactionByIndex(connection ->
-                release(connection, rows(connection, DELETE_DUE, dueBy.equals(ANY_TIME), dueBy, limit)));
+        directory.inTransactionByIndex(connection -> release(connection,
+                Sql.rows(connection, DELETE_DUE, Sql::uuid, dueBy.equals(ANY_TIME), dueBy, limit)));
     }
 
     @Override
@@ -102,7 +103,7 @@ public final class PostgresDirectoryPins implements DirectoryPins {
         // a pin is recorded with the running time of the last step, which is up to one step too early
         long seconds = UNKNOWN_PIN_RETENTION.plus(MAX_STEP).toSeconds();
         return directory.inTransactionByIndex(connection -> {
-            List<UUID> expired = rows(connection, DELETE_EXPIRED_UNKNOWN, seconds, limit);
+            List<UUID> expired = Sql.rows(connection, DELETE_EXPIRED_UNKNOWN, Sql::uuid, seconds, limit);
             if (!expired.isEmpty()) {
                 Set<UUID> unknown = new TreeSet<>(expired);
                 needed(connection, expired).forEach(unknown::remove);
@@ -114,7 +115,7 @@ public final class PostgresDirectoryPins implements DirectoryPins {
 
     @Override
     public List<UUID> unsent(int limit) {
-        return directory.autocommit(connection -> rows(connection, UNSENT, limit));
+        return directory.autocommit(connection -> Sql.rows(connection, UNSENT, Sql::uuid, limit));
     }
 
     @Override
@@ -143,17 +144,13 @@ public final class PostgresDirectoryPins implements DirectoryPins {
 
     static List<UUID> needed(Connection connection, Collection<UUID> pins) throws SQLException {
         Array all = array(connection, pins);
-        return rows(connection, NEEDED, all, all, all, all, all);
+        return Sql.rows(connection, NEEDED, Sql::uuid, all, all, all, all, all);
     }
 
     /** Returns those of the pins that a content or part in any space needs. */
     static Set<UUID> ofFiles(Connection connection, Collection<UUID> pins) throws SQLException {
         Array all = array(connection, pins);
-        return Set.copyOf(rows(connection, OF_FILES, all, all));
-    }
-
-    private static List<UUID> rows(Connection connection, String sql, Object... values) throws SQLException {
-        return Sql.rows(connection, sql, row -> row.getObject(1, UUID.class), values);
+        return Set.copyOf(Sql.rows(connection, OF_FILES, Sql::uuid, all, all));
     }
 
     private static Array array(Connection connection, Collection<UUID> pins) throws SQLException {

@@ -20,20 +20,23 @@ import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.job.Futures;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
-import apidrive.common.wire.NodeId;
+import apidrive.common.sql.Sql;
 
 /**
  * Asks all nodes which pins they remember as released. A directory that has gone back in time needs this: it may hold
  * such pins again, but these nodes refuse all chunks that carry them. The answers never delete bytes, so they need no
  * signature. Thread-safe.
  */
-public final class RememberedReleases implements PeerRoute {
+public final class RememberedReleases {
     private static final String PATH = "/api/peer/remembered-releases";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int PIN_BYTES = 2 * Long.BYTES;
+    private static final int MAX_BYTES = ReplicaStore.MAX_IDS * PIN_BYTES;
     private static final String RELEASED = "SELECT pin FROM apidrive.released_pin WHERE pin = ANY (?::uuid[])";
 
     /**
+     * What the nodes know about some pins.
+     *
      * @param released   the pins that at least one node remembers as released
      * @param isComplete whether all nodes answered
      */
@@ -55,7 +58,7 @@ public final class RememberedReleases implements PeerRoute {
     public Answer askAll(Collection<UUID> pins) {
         List<CompletableFuture<byte[]>> calls = new ArrayList<>();
         network.reachable().forEach(node -> network.url(node).ifPresent(url ->
-                calls.add(client.send(node, url, PATH, encode(pins), TIMEOUT, maxBytes()))));
+                calls.add(client.send(node, url, PATH, encode(pins), TIMEOUT, MAX_BYTES))));
         Set<UUID> released = new HashSet<>(here(pins));
         boolean isComplete = network.unreachable().isEmpty();
         for (CompletableFuture<byte[]> call : calls) {
@@ -68,24 +71,14 @@ public final class RememberedReleases implements PeerRoute {
         return new Answer(released, isComplete || !network.isClosed());  // a stranger may never answer
     }
 
-    @Override
-    public String path() {
-        return PATH;
-    }
-
-    @Override
-    public int maxBytes() {
-        return ReplicaStore.MAX_IDS * PIN_BYTES;
-    }
-
-    @Override
-    public List<ByteBuffer> handle(NodeId sender, byte[] body) {
-        return encode(here(decode(body)));
+    /** Returns the route through which peers ask this node. */
+    public PeerRoute route() {
+        return new PeerRoute.Of(PATH, MAX_BYTES, true, (sender, body) -> encode(here(decode(body))));
     }
 
     private List<UUID> here(Collection<UUID> pins) {
         Object texts = pins.stream().map(UUID::toString).toArray(String[]::new);
-        return database.rows(RELEASED, row -> row.getObject(1, UUID.class), texts);
+        return database.rows(RELEASED, Sql::uuid, texts);
     }
 
     private static List<ByteBuffer> encode(Collection<UUID> pins) {

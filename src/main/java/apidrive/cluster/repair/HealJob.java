@@ -47,6 +47,8 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.NodeId;
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Iterables;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -177,7 +179,7 @@ public final class HealJob implements SleepingJob {
             }
         }
         Map<HealQueue.Task, PendingCopy> pending = new LinkedHashMap<>();
-        bySource.forEach((source, nodeTasks) -> LocalReplicaStore.batches(nodeTasks, ReplicaStore.MAX_CHUNKS)
+        bySource.forEach((source, nodeTasks) -> Iterables.partition(nodeTasks, ReplicaStore.MAX_CHUNKS)
                 .forEach(group -> attempt(group, now, () -> pending.putAll(pull(source, group, now)))));
         List<HealQueue.Task> settled = new ArrayList<>();
         pending.forEach((task, copy) -> attempt(List.of(task), now, () -> {
@@ -254,7 +256,7 @@ public final class HealJob implements SleepingJob {
             retryLater(needed, "server " + node + " does not answer", now);
             return;
         }
-        LocalReplicaStore.batches(needed, ReplicaStore.MAX_CHUNKS)
+        Iterables.partition(needed, ReplicaStore.MAX_CHUNKS)
                 .forEach(group -> attempt(group, now, () -> send(node, group, now)));
     }
 
@@ -341,8 +343,7 @@ public final class HealJob implements SleepingJob {
     }
 
     private static Duration pause(int attempts) {
-        Duration pause = FIRST_PAUSE.multipliedBy(1L << Math.min(attempts - 1, DOUBLINGS));
-        return pause.compareTo(MAX_PAUSE) < 0 ? pause : MAX_PAUSE;
+        return Comparators.min(FIRST_PAUSE.multipliedBy(1L << Math.min(attempts - 1, DOUBLINGS)), MAX_PAUSE);
     }
 
     private static List<ChunkId> chunks(List<HealQueue.Task> tasks) {

@@ -15,10 +15,10 @@ import apidrive.chunk.LocalChunks;
 import apidrive.cluster.release.PinId;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.replication.replica.LeaseInfo;
-import apidrive.cluster.replication.replica.LocalReplicaStore;
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.common.wire.ChunkId;
+import com.google.common.collect.Iterables;
 
 /** Sends the leases, their owners, and the pins of chunks to a peer that has the chunks as well. */
 public final class PinSender {
@@ -63,7 +63,7 @@ public final class PinSender {
             return missing;  // there a removal applies to one node, and the other copies stay
         }
         List<ChunkId> leased = mine.stream().filter(one -> !one.remaining().isZero()).map(LeaseInfo::id).toList();
-        for (List<ChunkId> batch : LocalReplicaStore.batches(leased, ReplicaStore.MAX_OWNED)) {
+        for (List<ChunkId> batch : Iterables.partition(leased, ReplicaStore.MAX_OWNED)) {
             Map<ChunkId, Set<String>> owners = local.inventory().owners(batch, Replica.MAX_OWNERS);
             if (!owners.isEmpty()) {
                 missing.addAll(owners.keySet());
@@ -76,7 +76,7 @@ public final class PinSender {
     /** Sends the pins; returns the chunks that now have all unreleased pins on the peer. Throws ProblemException. */
     Set<ChunkId> send(ReplicaStore replicaStore, Collection<ChunkId> ids) {
         Set<ChunkId> complete = new HashSet<>(ids);
-        for (List<ChunkId> batch : LocalReplicaStore.batches(ids, CHUNKS)) {
+        for (List<ChunkId> batch : Iterables.partition(ids, CHUNKS)) {
             Map<ChunkId, Set<UUID>> first = local.inventory().pins(batch, PinId.LOWEST, PINS);
             Set<ChunkId> remote = replicaStore.pin(first);
             first.forEach((id, pins) -> {

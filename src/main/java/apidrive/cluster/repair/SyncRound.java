@@ -30,6 +30,7 @@ import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
+import com.google.common.collect.Iterables;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -113,7 +114,7 @@ final class SyncRound {
             }
         }
         compareIds(replicaStore, peer, toList);
-        for (List<IdPrefix> partitions : LocalReplicaStore.batches(toSplit, PARTITIONS_PER_CALL)) {
+        for (List<IdPrefix> partitions : Iterables.partition(toSplit, PARTITIONS_PER_CALL)) {
             compareIds(replicaStore, peer, difference(inventory.summaries(partitions, bits + FINER_BITS, now, settled),
                     replicaStore.summaries(partitions, bits + FINER_BITS), peer));
         }

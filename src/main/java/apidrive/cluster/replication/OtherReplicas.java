@@ -16,12 +16,12 @@ import java.util.stream.Collectors;
 
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.replication.replica.LeaseInfo;
-import apidrive.cluster.replication.replica.LocalReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStores;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.NodeId;
+import com.google.common.collect.Iterables;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,7 +70,7 @@ record OtherReplicas(ClusterView network, ReplicaStores peers, InstantSource clo
         Map<NodeId, List<ChunkId>> byReplica = new HashMap<>();
         ids.forEach(id -> replicasOf(id).forEach(replica ->
                 byReplica.computeIfAbsent(replica, node -> new ArrayList<>()).add(id)));
-        byReplica.forEach((replica, some) -> LocalReplicaStore.batches(some, ReplicaStore.MAX_IDS).forEach(batch -> {
+        byReplica.forEach((replica, some) -> Iterables.partition(some, ReplicaStore.MAX_IDS).forEach(batch -> {
             try {
                 call.accept(peers.replicaStore(replica), batch);
             } catch (ProblemException e) {

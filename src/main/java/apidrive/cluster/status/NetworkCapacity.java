@@ -19,8 +19,8 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.wire.NodeId;
 
 /** Estimates the room for files from the slots of the reachable nodes. */
-public record NetworkCapacity(Membership membership, ClusterView view, ChunkService chunks, NodeConfig.Network settings)
-        implements Supplier<Capacity> {
+public record NetworkCapacity(Membership membership, ClusterView view, ChunkService chunks,
+        NodeConfig.Network settings) implements Supplier<Capacity> {
     @Override
     public Capacity get() {
         return forWrites(chunks.slots());

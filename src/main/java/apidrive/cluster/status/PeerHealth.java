@@ -31,7 +31,7 @@ import com.google.common.base.Ascii;
  * Exchanges the checks that only each server can make of itself, such as that of its disk. So every full node of a
  * closed network knows the health of the whole drive. Thread-safe.
  */
-public final class PeerHealth implements Job, PeerRoute {
+public final class PeerHealth implements Job {
     private static final String PATH = "/api/peer/health";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -88,18 +88,12 @@ public final class PeerHealth implements Job, PeerRoute {
         return interval;
     }
 
-    @Override
-    public String path() {
-        return PATH;
+    /** Returns the route through which peers get this server's checks. */
+    public PeerRoute route() {
+        return new PeerRoute.Of(PATH, 0, true, (sender, body) -> ownReport());
     }
 
-    @Override
-    public int maxBytes() {
-        return 0;
-    }
-
-    @Override
-    public List<ByteBuffer> handle(NodeId sender, byte[] body) {
+    private List<ByteBuffer> ownReport() {
         Document report = new Document();
         own.findings(Topic.Scope.SERVER).forEach(found -> report.with(found.topic().name(), encode(found.check())));
         return List.of(ByteBuffer.wrap(Format.JSON.write(report)));
@@ -139,6 +133,7 @@ public final class PeerHealth implements Job, PeerRoute {
                 .toList();
     }
 
+    @SuppressWarnings("UnnecessaryLongToIntConversion")  // it refuses an absurd age from a peer
     private static Check decode(Document check) {
         return new Check(Result.valueOf(check.text("Result").orElseThrow()),
                 Duration.ofSeconds(Math.toIntExact(check.number("AgeSeconds").orElseThrow())),

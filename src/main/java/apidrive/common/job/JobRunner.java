@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Outage;
 import apidrive.common.sql.SqlFailure;
+import com.google.common.collect.Comparators;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -204,7 +205,7 @@ public final class JobRunner implements AutoCloseable {
                     logFailure(e);
                 }
                 Duration wait = pause;
-                pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause.multipliedBy(2);
+                pause = Comparators.min(pause.multipliedBy(2), MAX_PAUSE);
                 schedule(wait);
             }
         }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import apidrive.common.config.NodeConfig;
+import com.google.common.base.Throwables;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
@@ -112,10 +113,7 @@ public final class Mailer implements AutoCloseable {
 
     /** The innermost cause has the answer of the server, or what is wrong with the connection. */
     private String describe(MessagingException failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Throwables.getRootCause(failure);
         String step = failure instanceof AuthenticationFailedException ? " refused the user or its password: "
                 : cause instanceof UnknownHostException ? " has an unknown host: " : " did not take the e-mail: ";
         String text = (server() + step + cause.getMessage()).strip().replaceAll("\\p{Cntrl}", " ");

@@ -78,6 +78,11 @@ public final class Manifest {
         return Arrays.copyOfRange(urls, firstUrl[order], firstUrl[order + 1]);
     }
 
+    /** The number of copies that the manifest lists, of all chunks together. */
+    public int listedCopies() {
+        return firstUrl[count()];
+    }
+
     /** The chunk's distinct retrieve URLs, in manifest order. */
     public List<URI> urls(int order) {
         List<URI> found = new ArrayList<>();

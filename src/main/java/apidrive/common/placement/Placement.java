@@ -1,5 +1,7 @@
 package apidrive.common.placement;
 
+import static apidrive.common.placement.SplitMix64.mix;
+
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -186,13 +188,5 @@ public final class Placement {
                 ^ server.uuid().getLeastSignificantBits());
         double uniform = ((hash >>> Long.SIZE - DOUBLE_BITS) + 0.5) * 0x1p-53;  // above 0, below 1
         return -StrictMath.log(uniform);
-    }
-
-    /** The finalizer of SplitMix64 (Steele, Lea, Flood 2014). */
-    private static long mix(long bits) {
-        long z = bits;
-        z = (z ^ z >>> 30) * 0xbf58476d1ce4e5b9L;
-        z = (z ^ z >>> 27) * 0x94d049bb133111ebL;
-        return z ^ z >>> 31;
     }
 }

@@ -1,7 +1,5 @@
 package apidrive.common.problem;
 
-import static apidrive.common.problem.Problem.LAST_MANAGER;
-
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;

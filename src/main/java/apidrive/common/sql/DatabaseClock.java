@@ -6,7 +6,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 
 /**
@@ -54,7 +53,7 @@ public final class DatabaseClock implements InstantSource {
     private static Instant time(Statement statement) throws SQLException {
         try (ResultSet row = statement.executeQuery(NOW)) {
             row.next();
-            return row.getObject(1, OffsetDateTime.class).toInstant();
+            return Instants.instant(row, 1);
         }
     }
 }

@@ -17,7 +17,6 @@ import org.bson.BsonType;
 /** Reads arbitrary documents from BSON (bsonspec.org, version 1.1). */
 final class BsonDocuments {
     private static final int MIN_BYTES = 5;
-    private static final int MAX_DEPTH = 64;  // limits nesting, which prevents a stack overflow
     private static final Object UNKNOWN = new Object();
 
     private BsonDocuments() {
@@ -47,7 +46,7 @@ final class BsonDocuments {
     }
 
     private static Document document(BsonBinaryReader reader, int depth) {
-        checkDepth(depth);
+        Document.checkDepth(depth);
         Document document = new Document();
         reader.readStartDocument();
         while (reader.readBsonType() != BsonType.END_OF_DOCUMENT) {
@@ -91,7 +90,7 @@ final class BsonDocuments {
     }
 
     private static List<Object> list(BsonBinaryReader reader, int depth) {
-        checkDepth(depth);
+        Document.checkDepth(depth);
         List<Object> list = new ArrayList<>();
         reader.readStartArray();
         while (reader.readBsonType() != BsonType.END_OF_DOCUMENT) {
@@ -102,11 +101,5 @@ final class BsonDocuments {
         }
         reader.readEndArray();
         return list;
-    }
-
-    private static void checkDepth(int depth) {
-        if (depth > MAX_DEPTH) {
-            throw MALFORMED.because("the body is nested deeper than " + MAX_DEPTH);
-        }
     }
 }

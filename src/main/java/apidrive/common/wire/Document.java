@@ -1,8 +1,11 @@
 package apidrive.common.wire;
 
+import static apidrive.common.problem.Problem.MALFORMED;
+
 import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,7 +18,16 @@ import java.util.function.BiConsumer;
  * written from a {@link java.util.stream.Stream} of these, once.
  */
 public final class Document {
+    private static final int MAX_DEPTH = 64;  // limits nesting, which prevents a stack overflow
+
     private final Map<String, Object> members = new LinkedHashMap<>();
+
+    /** Returns a document with these members, in the order of the map. */
+    public static Document of(Map<String, ?> members) {
+        Document document = new Document();
+        members.forEach(document::with);
+        return document;
+    }
 
     /** Adds a member and returns this document. A null value is written as null, not omitted. */
     public Document with(String name, Object value) {
@@ -42,6 +54,12 @@ public final class Document {
     /** The member's value; empty if it is missing or not a string. */
     public Optional<String> text(String name) {
         return get(name, String.class);
+    }
+
+    /** Returns the documents in a list, and skips its other elements; empty if the member is not a list. */
+    public List<Document> documents(String name) {
+        List<?> values = get(name, List.class).orElse(List.of());
+        return values.stream().filter(Document.class::isInstance).map(Document.class::cast).toList();
     }
 
     /** The member's value; empty if it is missing or not an integer. */
@@ -74,6 +92,13 @@ public final class Document {
             return Optional.of(ChunkId.ofDotNet(bytes));
         }
         return value instanceof ChunkId id ? Optional.of(id) : Optional.empty();
+    }
+
+    /** Throws MALFORMED if a reader has gone too deep into nested documents and lists. */
+    static void checkDepth(int depth) {
+        if (depth > MAX_DEPTH) {
+            throw MALFORMED.because("the body is nested deeper than " + MAX_DEPTH);
+        }
     }
 
     void forEach(BiConsumer<String, Object> action) {

@@ -2,6 +2,7 @@ package apidrive.common.wire;
 
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -66,6 +67,11 @@ public final class Durations {
             }
         }
         return text.isEmpty() ? "0s" : text.toString();
+    }
+
+    /** Returns the duration between {@code min} and {@code max} that is nearest to {@code wanted}. */
+    public static Duration clamp(Duration wanted, Duration min, Duration max) {
+        return wanted.compareTo(min) < 0 ? min : Collections.min(List.of(wanted, max));
     }
 
     private static Duration length(String symbol) {

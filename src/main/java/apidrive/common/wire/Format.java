@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +78,16 @@ public enum Format {
     /** Reads a body of exactly one document; throws MALFORMED otherwise. */
     public Document readDocument(byte[] body) {
         return only(readDocuments(body));
+    }
+
+    /** Reads one document from JSON text; throws MALFORMED. */
+    public static Document parseJson(String json) {
+        return JSON.readDocument(json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns a document or a list of them as JSON text. */
+    public static String toJson(Object body) {
+        return new String(JSON.write(body), StandardCharsets.UTF_8);
     }
 
     /** Writes a document to store. Throws MALFORMED if it could not be read again, as with half a surrogate pair. */

@@ -16,8 +16,6 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 final class JsonDocuments {
     static final long ANY_TOKENS = -1;
 
-    private static final int MAX_DEPTH = 64;  // limits nesting, which prevents a stack overflow
-
     private JsonDocuments() {
     }
 
@@ -65,7 +63,7 @@ final class JsonDocuments {
     }
 
     private static Document document(JsonParser parser, int depth) throws IOException {
-        checkDepth(depth);
+        Document.checkDepth(depth);
         Document document = new Document();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = parser.currentName();
@@ -90,17 +88,11 @@ final class JsonDocuments {
     }
 
     private static List<Object> list(JsonParser parser, int depth) throws IOException {
-        checkDepth(depth);
+        Document.checkDepth(depth);
         List<Object> list = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             list.add(value(parser, depth));
         }
         return list;
-    }
-
-    private static void checkDepth(int depth) {
-        if (depth > MAX_DEPTH) {
-            throw MALFORMED.because("the body is nested deeper than " + MAX_DEPTH);
-        }
     }
 }

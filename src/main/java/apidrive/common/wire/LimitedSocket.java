@@ -6,6 +6,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A socket that limits the time and the bytes of each answer. JNDI and Jakarta Mail limit neither a TLS handshake, nor
@@ -16,8 +17,8 @@ public final class LimitedSocket extends Socket {
 
     private final Duration timeout;
     private volatile long deadline;
-    private volatile long received;
-    private volatile long remaining = Long.MAX_VALUE;
+    private final AtomicLong received = new AtomicLong();
+    private final AtomicLong remaining = new AtomicLong(Long.MAX_VALUE);
     private volatile Optional<String> exceeded = Optional.empty();
 
     public LimitedSocket(Duration timeout) {
@@ -28,12 +29,12 @@ public final class LimitedSocket extends Socket {
     /** Resets both limits. */
     public void startRequest() {
         deadline = System.nanoTime() + timeout.toNanos();
-        received = 0;
+        received.set(0);
     }
 
     /** Also limits the sum of all answers from now on, until the next call. */
     public void limitTotal(long bytes) {
-        remaining = bytes;
+        remaining.set(bytes);
     }
 
     /** Returns a sentence about the limit that ended the connection. JNDI reports only that it has ended. */
@@ -46,18 +47,18 @@ public final class LimitedSocket extends Socket {
         return new BulkFilter(super.getInputStream()) {
             @Override
             protected int readSome(byte[] buffer, int offset, int length) throws IOException {
-                if (received > MAX_ANSWER) {
+                if (received.get() > MAX_ANSWER) {
                     throw exceed("The server sent an answer of more than " + (MAX_ANSWER >> 20) + " MiB.");
                 }
-                if (remaining < 0) {
+                if (remaining.get() < 0) {
                     throw exceed("The server sent too much data.");
                 }
                 while (deadline - System.nanoTime() > 0) {  // a new request may move the deadline during a read
                     setSoTimeout((int) Math.max(1, Duration.ofNanos(deadline - System.nanoTime()).toMillis()));
                     try {
                         int count = in.read(buffer, offset, length);
-                        received += count;
-                        remaining -= Math.max(count, 0);
+                        received.addAndGet(count);
+                        remaining.addAndGet(-Math.max(count, 0));
                         return count;
                     } catch (SocketTimeoutException e) {
                         continue;

@@ -1,7 +1,5 @@
 package apidrive.directory.dumps;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -42,6 +40,6 @@ final class Changes {
             Sql.eachInBatches(connection, HASHES.formatted(columns, table), row -> sum.add(row.getLong(1)));
             hashes.append(sum).append(' ');
         }
-        return Digest.of(hashes.toString().getBytes(UTF_8)).toString();
+        return Digest.ofText(hashes.toString()).toString();
     }
 }

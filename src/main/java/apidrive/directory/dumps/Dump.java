@@ -1,6 +1,5 @@
 package apidrive.directory.dumps;
 
-import static apidrive.directory.dumps.DirectoryTables.qualified;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.stream.Collectors.joining;
 

@@ -96,7 +96,7 @@ final class EncryptedFile {
             String encryptedKey = in.readUTF();
             fileKey = masterKey.decrypt(encryptedKey)
                     .orElseThrow(() -> new IOException("the dump was written with another master key"));
-            header = FORMAT.length + Short.BYTES + encryptedKey.length();
+            header = (long) FORMAT.length + Short.BYTES + encryptedKey.length();
             content = Files.size(file) - header - IV_BYTES - MAC_BYTES;
             Mac mac = mac(key(fileKey, "authentication"));
             for (long left = content + IV_BYTES; left > 0;) {

@@ -49,6 +49,7 @@ final class RangeBody {
         return length;
     }
 
+    @SuppressWarnings("ReferenceEquality")  // the first element of the list, not an equal one
     void write(OutputStream out) {
         AbortedResponseFilter.guard(request, "object", () -> {
             for (ByteRanges.Span span : spans) {
@@ -67,6 +68,7 @@ final class RangeBody {
         return object.openRange(span.first(), span.last() + 1);
     }
 
+    @SuppressWarnings("ReferenceEquality")  // the first element of the list, not an equal one
     private byte[] partHeader(ByteRanges.Span span) {
         if (spans.size() == 1) {
             return new byte[0];

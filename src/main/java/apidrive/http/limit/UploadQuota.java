@@ -95,6 +95,7 @@ public final class UploadQuota implements SleepingJob {
 
     /** Reloads the limits, evicts idle counts, saves one batch of counts, and deletes the rows of old periods. */
     @Override
+    @SuppressWarnings("ModifyCollectionInEnhancedForLoop")  // the map is concurrent
     public Duration step(Instant now) {
         limits.refresh();
         List<Map.Entry<Key, Count>> unsaved = new ArrayList<>();

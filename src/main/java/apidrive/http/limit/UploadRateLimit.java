@@ -3,14 +3,13 @@ package apidrive.http.limit;
 import java.util.Map;
 import java.util.Optional;
 
+import apidrive.common.owner.Owner;
+import apidrive.drive.upload.UploadLimit;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Context;
-
-import apidrive.common.owner.Owner;
-import apidrive.drive.upload.UploadLimit;
 
 /**
  * Counts the chunks that a client without an account stores against the quota of its address, and reports the

@@ -101,7 +101,8 @@ public final class OidcCheck {
     }
 
     private static CheckStep keys(OidcClient client) {
-        return client.keys().toPublicJWKSet().getKeys().stream().anyMatch(key -> key.getKeyUse() != KeyUse.ENCRYPTION)
+        return client.keys().toPublicJWKSet().getKeys().stream()
+                .anyMatch(key -> !KeyUse.ENCRYPTION.equals(key.getKeyUse()))
                 ? passed(KEYS, "the provider publishes its keys")
                 : failed(KEYS, "the provider publishes no key; let it sign ID tokens with RS256 or ES256");
     }

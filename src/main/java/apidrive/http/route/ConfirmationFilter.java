@@ -36,7 +36,7 @@ public final class ConfirmationFilter extends HttpFilter {
             chain.doFilter(request, response);
             return;
         }
-        request.setAttribute(ProblemAnswers.CHANGES_DIRECTORY, Boolean.TRUE);
+        request.setAttribute(ProblemAnswers.CHANGES_DIRECTORY, true);
         Optional<RuntimeException> failure;
         try (UnconfirmedReads reads = UnconfirmedReads.track(directory)) {
             ConfirmedResponse confirmed = new ConfirmedResponse(response, reads);

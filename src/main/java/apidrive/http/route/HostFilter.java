@@ -2,6 +2,11 @@ package apidrive.http.route;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.stream.Stream;
+
 import apidrive.common.config.AddressRange;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.text.LowerCase;
@@ -12,10 +17,6 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Refuses unknown host names on loopback. Otherwise any web site could let its own name resolve to 127.0.0.1, and use

@@ -91,7 +91,7 @@ public final class ProtocolFilter extends HttpFilter {
      */
     public Route routeForGate(HttpServletRequest request) {
         Route route = RouteTable.ofBothPaths(request);
-        return route == RouteTable.UNKNOWN || match(request).isEmpty() ? route : RouteTable.UNKNOWN;
+        return route.equals(RouteTable.UNKNOWN) || match(request).isEmpty() ? route : RouteTable.UNKNOWN;
     }
 
     /** Returns a refusal in the format of the protocol that gets the request, or else of the native API. */
@@ -134,7 +134,7 @@ public final class ProtocolFilter extends HttpFilter {
     }
 
     private Optional<Match> fallbackMatch(HttpServletRequest request, String path) {
-        return RouteTable.find(path) != RouteTable.UNKNOWN || wantsPage.test(request) ? Optional.empty()
+        return !RouteTable.find(path).equals(RouteTable.UNKNOWN) || wantsPage.test(request) ? Optional.empty()
                 : shared().protocols().stream()
                         .filter(protocol -> RouteTable.of(protocol.name()).has(Route.Flag.FALLBACK)).findFirst()
                         .map(protocol -> new Match(protocol, path));

@@ -80,7 +80,6 @@ public final class RouteTable {
 
         /{admin/*,shared/*,style.css}               page      all      admin     read
         /lib/chart.js                               page      all      admin     read
-        /docs/search.html                           page      all      heavy     read
         /{favicon.svg,lib/*,docs/*}                 page      all      light     read
         /{,index.html}                              page      all      light     read    directory
         /{start/*,drive/*,view/*,account/*,link/*}  page      all      light     read    directory
@@ -122,13 +121,13 @@ public final class RouteTable {
      */
     public static Route of(HttpServletRequest request) {
         Route route = find(RequestPath.of(request));
-        return route.server() != Server.JAX_RS || route == find(RequestPath.literal(request)) ? route : UNKNOWN;
+        return route.server() != Server.JAX_RS || route.equals(find(RequestPath.literal(request))) ? route : UNKNOWN;
     }
 
     /** Returns the row that both the decoded and the literal path have; {@link #UNKNOWN} if they differ. */
     public static Route ofBothPaths(HttpServletRequest request) {
         Route route = find(RequestPath.of(request));
-        return route == find(RequestPath.literal(request)) ? route : UNKNOWN;
+        return route.equals(find(RequestPath.literal(request))) ? route : UNKNOWN;
     }
 
     /** Returns the row of a path of the node's own API or pages; {@link #UNKNOWN} if there is none. */

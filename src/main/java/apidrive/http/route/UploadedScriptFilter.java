@@ -1,14 +1,15 @@
 package apidrive.http.route;
 
+import java.io.IOException;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
-import java.io.IOException;
-import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * Keeps the node's pages from running an upload as a script, which their {@code script-src 'self'} would allow. On

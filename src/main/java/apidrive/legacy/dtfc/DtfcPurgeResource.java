@@ -49,7 +49,7 @@ public final class DtfcPurgeResource {
         int maxDeletes = parseLimit(limit);
         try {
             String subject = "at most " + maxDeletes + " older than " + minAge;
-            return actions.run(AccessFilter.actor(request), "purge-dtfc", subject, () -> {
+            return actions.call(AccessFilter.actor(request), "purge-dtfc", subject, () -> {
                 try {
                     return describe(purge.run(tracked, minAge, maxDeletes, AccessFilter.admin(request)));
                 } catch (IOException e) {

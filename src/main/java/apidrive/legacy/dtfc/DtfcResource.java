@@ -82,7 +82,7 @@ public final class DtfcResource {
         Tombstone tombstone = body.number("Status").stream().boxed().findFirst().flatMap(Tombstone::of)
                 .filter(one -> one != Tombstone.DELETED)
                 .orElseThrow(() -> MALFORMED.because("Status must be 403 or 404"));
-        return actions.run(AccessFilter.actor(request), "mark-dtfc", sha512 + " " + tombstone.status(), () -> {
+        return actions.call(AccessFilter.actor(request), "mark-dtfc", sha512 + " " + tombstone.status(), () -> {
             tombstones.set(sha512, tombstone);
             return describe(sha512, Optional.of(tombstone));
         });
@@ -92,10 +92,7 @@ public final class DtfcResource {
     @Path("tombstones/{sha512}")
     public void removeTombstone(@PathParam("sha512") String text, @Context HttpServletRequest request) {
         String sha512 = sha512(text);
-        actions.run(AccessFilter.actor(request), "unmark-dtfc", sha512, () -> {
-            tombstones.remove(sha512);
-            return null;
-        });
+        actions.run(AccessFilter.actor(request), "unmark-dtfc", sha512, () -> tombstones.remove(sha512));
     }
 
     private static Document describe(String sha512, Optional<Tombstone> tombstone) {

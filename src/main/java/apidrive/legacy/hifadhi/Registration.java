@@ -1,7 +1,5 @@
 package apidrive.legacy.hifadhi;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -119,7 +117,7 @@ final class Registration {
     private boolean save(String text, String gossipUrl) {
         Document list;
         try {
-            list = Format.JSON.readDocument(text.getBytes(UTF_8));
+            list = Format.parseJson(text);
         } catch (ProblemException e) {
             return false;
         }

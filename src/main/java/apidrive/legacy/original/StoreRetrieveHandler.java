@@ -7,9 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
-
 import apidrive.api.chunks.ChunkDocuments;
 import apidrive.api.chunks.ClientLeases;
 import apidrive.api.chunks.ReplicaHeader;
@@ -26,6 +23,8 @@ import apidrive.http.ProblemAnswers;
 import apidrive.http.RequestPath;
 import apidrive.http.limit.UploadRateLimit;
 import apidrive.http.route.Handler;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 
 /**
  * Stores and returns chunks with the request bodies of the original API Drive. Bodies: {@link apidrive.common.wire};

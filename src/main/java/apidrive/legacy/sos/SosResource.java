@@ -29,7 +29,7 @@ public final class SosResource {
     @DELETE
     @Path("{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
-        boolean isDeleted = actions.run(AccessFilter.actor(request), "delete-blob", id,
+        boolean isDeleted = actions.call(AccessFilter.actor(request), "delete-blob", id,
                 () -> blobs.delete(id, AccessFilter.admin(request)));
         if (!isDeleted) {
             throw FILE_NOT_FOUND.because("there is no blob " + id);

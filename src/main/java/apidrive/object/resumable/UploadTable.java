@@ -14,8 +14,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 
-import jakarta.ws.rs.DELETE;
-
 import apidrive.cluster.release.PendingReleases;
 import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.cluster.replication.write.WriteConcern;
@@ -32,6 +30,7 @@ import apidrive.common.wire.Digest;
 import apidrive.object.ObjectPins;
 import apidrive.object.Uploader;
 import apidrive.object.write.ObjectChunker;
+import jakarta.ws.rs.DELETE;
 
 /**
  * The table of uploads. A request claims an upload by writing a random id to its row; a row lock would tie up a

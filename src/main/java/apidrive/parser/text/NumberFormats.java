@@ -1,7 +1,5 @@
 package apidrive.parser.text;
 
-import apidrive.common.text.LowerCase;
-import com.google.common.primitives.Doubles;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
@@ -15,6 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
+
+import apidrive.common.text.LowerCase;
+import com.google.common.primitives.Doubles;
 
 /** Formats the numbers of an Excel file. Only its style says whether a number is a date or a percentage. */
 final class NumberFormats {

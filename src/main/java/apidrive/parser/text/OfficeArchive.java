@@ -1,9 +1,5 @@
 package apidrive.parser.text;
 
-import apidrive.parser.UnreadableFile;
-import com.google.common.io.ByteStreams;
-import com.google.common.io.CountingInputStream;
-import com.google.common.io.Files;
 import java.io.Closeable;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -13,6 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import javax.xml.stream.XMLStreamException;
+
+import apidrive.parser.UnreadableFile;
+import com.google.common.io.ByteStreams;
+import com.google.common.io.CountingInputStream;
+import com.google.common.io.Files;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /** The ZIP archive of an office file. Its entries are called parts. All reads together unpack a limited size. */

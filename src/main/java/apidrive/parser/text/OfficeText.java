@@ -2,14 +2,15 @@ package apidrive.parser.text;
 
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 
-import apidrive.parser.UnreadableFile;
-import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.util.Arrays;
 import java.util.HexFormat;
+
+import apidrive.parser.UnreadableFile;
+import com.google.common.primitives.Bytes;
 
 /** Recognizes the format of an office file by its bytes, and reads its text. */
 final class OfficeText {

@@ -1,10 +1,11 @@
 package apidrive.parser.text;
 
-import apidrive.parser.PdfFiles;
-import apidrive.parser.UnreadableFile;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.channels.SeekableByteChannel;
+
+import apidrive.parser.PdfFiles;
+import apidrive.parser.UnreadableFile;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 

@@ -3,10 +3,11 @@ package apidrive.parser.text;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import apidrive.parser.UnreadableFile;
-import com.google.common.base.CharMatcher;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
+
+import apidrive.parser.UnreadableFile;
+import com.google.common.base.CharMatcher;
 
 /** Decodes text whose encoding is not declared: UTF-16 with a byte order mark, UTF-8, or else Windows-1252. */
 final class PlainText {

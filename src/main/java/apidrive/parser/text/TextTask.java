@@ -1,9 +1,10 @@
 package apidrive.parser.text;
 
-import apidrive.parser.ParserTask;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
+
+import apidrive.parser.ParserTask;
 
 /** Extracts the text of a file. The argument names a {@link TextFormat}; the result is an {@link ExtractedText}. */
 public final class TextTask implements ParserTask {

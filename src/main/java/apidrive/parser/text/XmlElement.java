@@ -1,6 +1,5 @@
 package apidrive.parser.text;
 
-import com.google.common.primitives.Ints;
 import java.io.InputStream;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -9,6 +8,8 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+
+import com.google.common.primitives.Ints;
 
 /**
  * An element of XML that is read as a stream. Its attributes must be read before its content, and its content at most

@@ -1,7 +1,5 @@
 package apidrive.piece.cloud;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.Base64;
 
 import apidrive.common.wire.Digest;
@@ -15,7 +13,7 @@ import apidrive.common.wire.Digest;
  */
 public record Authorization(Provider provider, String redirectUri, String state, String verifier) {
     String challenge() {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(Digest.of(verifier.getBytes(UTF_8)).bytes());
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(Digest.ofText(verifier).bytes());
     }
 
     @Override

@@ -17,6 +17,8 @@ import apidrive.directory.base.right.Caller;
 import apidrive.directory.features.store.Store;
 import apidrive.directory.features.store.StoreRows;
 import apidrive.directory.features.store.Stores;
+import apidrive.directory.people.account.Accounts;
+import apidrive.directory.people.credential.Credentials;
 import apidrive.directory.people.credential.Sessions;
 import apidrive.directory.people.signin.ExternalSignIn;
 import apidrive.directory.people.signin.LoginThrottle;
@@ -66,8 +68,8 @@ public final class CloudAccounts {
         database.run(connection -> {
             Optional<Integer> owner = Stores.owner(connection, space, caller);
             boolean isOwn = space.isPresent()
-                    && caller.account().equals(Optional.of(ExternalSignIn.lock(connection, space.get()).id()));
-            ExternalSignIn.lockSession(connection, session);
+                    && caller.account().equals(Optional.of(Accounts.lock(connection, space.get()).id()));
+            Credentials.lockSession(connection, session);
             List<Store> all = StoreRows.ownedBy(connection, owner);
             Optional<UUID> existing = existing(all, grant);
             if (existing.isPresent()) {
@@ -91,7 +93,7 @@ public final class CloudAccounts {
             if (found.isEmpty()) {
                 return Optional.empty();
             }
-            Account account = ExternalSignIn.lock(connection, found.get().account());
+            Account account = Accounts.lock(connection, found.get().account());
             if (!findSignIn(connection, grant).equals(found)) {  // it was disconnected meanwhile
                 return Optional.empty();
             }

@@ -1,7 +1,5 @@
 package apidrive.piece.cloud;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -80,7 +78,7 @@ record DropboxStore(ProviderApi api) implements AccountStore {
 
     private CloudRequest content(String route, Document argument) {
         return CloudRequest.of("POST", api.url(Endpoint.CONTENT) + "/files/" + route)
-                .with("Dropbox-API-Arg", new String(Format.JSON.write(argument), UTF_8));
+                .with("Dropbox-API-Arg", Format.toJson(argument));
     }
 
     private CloudReply call(String route, Document argument) {

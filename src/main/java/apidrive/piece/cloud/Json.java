@@ -37,7 +37,9 @@ record Json(CloudReply reply, Document document) {
 
     /** Returns the objects of an array that is required. */
     List<Json> array(String name) {
-        document.get(name, List.class).orElseThrow(reply::unexpected);
+        if (document.get(name, List.class).isEmpty()) {
+            throw reply.unexpected();
+        }
         return objects(name);
     }
 

@@ -10,6 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
+import com.google.common.collect.Lists;
+
 /** The names of pieces in a cloud. A piece is named by its key, in a folder that is named after its store. */
 final class PieceNames {
     static final int PAGE_SIZE = 1_000;
@@ -32,9 +34,7 @@ final class PieceNames {
     static void list(Function<Optional<String>, Page> read, Consumer<List<UUID>> keys) {
         readPages(read, names -> {
             List<UUID> found = names.stream().filter(KEY.asMatchPredicate()).distinct().map(UUID::fromString).toList();
-            for (int from = 0; from < found.size(); from += PAGE_SIZE) {
-                keys.accept(found.subList(from, Math.min(found.size(), from + PAGE_SIZE)));
-            }
+            Lists.partition(found, PAGE_SIZE).forEach(keys);
         });
     }
 

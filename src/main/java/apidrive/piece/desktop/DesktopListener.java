@@ -25,7 +25,7 @@ public final class DesktopListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DesktopListener.class);
     private static final int BACKLOG = 256;
     private static final long CHECK_MILLIS = 200;  // the precision of the timeouts
-    private static final Duration PAUSE = Duration.ofMillis(1_000);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final long STOP_SECONDS = 10;
 
     private static final class Port extends ServerSocket {

@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import apidrive.cluster.release.DirectorySignature;
+import apidrive.cluster.release.DirectorySigner;
 import apidrive.cluster.transport.PeerClient;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.cluster.transport.PeerRoute;
@@ -25,7 +26,6 @@ import apidrive.common.batch.FairQueue;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.DesktopFrame;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.base.connection.DirectoryIdentity;
 import apidrive.directory.features.store.StoreAddress;
 import apidrive.piece.ByteStore;
 import apidrive.piece.StoreConnector;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * The answer is the frame of the reply; it is empty if the member is not connected there. The signature keeps storage
  * nodes away from members. A replayed call does no harm, because the key of a piece is never used again.
  */
-public final class DesktopRelay implements StoreConnector, PeerRoute {
+public final class DesktopRelay implements StoreConnector {
 
     private static final Logger LOG = LoggerFactory.getLogger(DesktopRelay.class);
     private static final String PATH = "/api/peer/member-command";
@@ -53,14 +53,14 @@ public final class DesktopRelay implements StoreConnector, PeerRoute {
     private final Desktops members;
     private final DesktopNodes nodes;
     private final PeerClient client;
-    private final Supplier<DirectoryIdentity> directory;
+    private final Supplier<DirectorySigner> directory;
     private final Function<UUID, String> ownerOfStore;
     private final FairQueue sent = new FairQueue(MAX_SENT, FairQueue.UNLIMITED);
     private final Bulkhead received = new Bulkhead(MAX_RECEIVED, 0, "too many commands wait for members", TIMEOUT);
 
     /** The stores with the same {@code ownerOfStore} together get a share of the relayed commands. */
     public DesktopRelay(Desktops members, DesktopNodes nodes, PeerClient client,
-            Supplier<DirectoryIdentity> directory, Function<UUID, String> ownerOfStore) {
+            Supplier<DirectorySigner> directory, Function<UUID, String> ownerOfStore) {
         this.members = members;
         this.nodes = nodes;
         this.client = client;
@@ -74,19 +74,14 @@ public final class DesktopRelay implements StoreConnector, PeerRoute {
         return new DesktopStore(command -> members.call(store, command).or(() -> relay(store, command)));
     }
 
-    @Override
-    public String path() {
-        return PATH;
-    }
-
-    @Override
-    public int maxBytes() {
-        return DirectorySignature.BYTES + ID_BYTES + DesktopFrame.MAX_BYTES;
+    /** Returns the route through which peers send commands to the members of this node. */
+    public PeerRoute route() {
+        return new PeerRoute.Of(PATH, DirectorySignature.BYTES + ID_BYTES + DesktopFrame.MAX_BYTES, true,
+                (sender, body) -> answer(body));
     }
 
     /** Uses only this node's own connection, so a command cannot travel in a circle. */
-    @Override
-    public List<ByteBuffer> handle(NodeId sender, byte[] body) {
+    private List<ByteBuffer> answer(byte[] body) {
         if (body.length < DirectorySignature.BYTES + ID_BYTES) {
             throw MALFORMED.because("the call is too short");
         }
@@ -98,7 +93,7 @@ public final class DesktopRelay implements StoreConnector, PeerRoute {
     }
 
     private void requireOwnDirectory(DirectorySignature signature, byte[] message) {
-        DirectoryIdentity own = directory.get();
+        DirectorySigner own = directory.get();
         if (!signature.directory().equals(own.id()) || signature.epoch() != own.epoch()) {
             throw FORBIDDEN.because("the command is from another directory, or from another epoch");
         }

@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.DesktopFrame;
 import apidrive.common.wire.DesktopFrame.Status;
-import apidrive.common.wire.DesktopFrame.Type;
 import apidrive.common.wire.DesktopProtocol;
 import apidrive.directory.features.store.StoreUsage;
 import apidrive.piece.ByteStore;
@@ -33,7 +32,7 @@ final class DesktopStore implements ByteStore {
 
     @Override
     public void put(UUID key, byte[] data) {
-        if (!call(command(Type.PUT, key.toString(), data)).isSuccess()) {
+        if (!call(command(DesktopFrame.Type.PUT, key.toString(), data)).isSuccess()) {
             StoreUsage usage = usage();
             boolean isFull = usage.capacity().filter(capacity -> capacity - usage.used() < data.length).isPresent();
             throw isFull ? STORE_FULL.because("the desktop member is full") : failed("write a piece");
@@ -42,7 +41,7 @@ final class DesktopStore implements ByteStore {
 
     @Override
     public Optional<byte[]> get(UUID key) {
-        DesktopFrame reply = call(command(Type.GET, key.toString()));
+        DesktopFrame reply = call(command(DesktopFrame.Type.GET, key.toString()));
         if (reply.isSuccess()) {
             return Optional.of(reply.data());
         }
@@ -55,7 +54,7 @@ final class DesktopStore implements ByteStore {
     @Override
     public void delete(UUID key) {
         // Cloudstrype's client also reports an error for an unknown key.
-        if (!call(command(Type.DELETE, key.toString())).isSuccess() && get(key).isPresent()) {
+        if (!call(command(DesktopFrame.Type.DELETE, key.toString())).isSuccess() && get(key).isPresent()) {
             throw failed("delete a piece");
         }
     }
@@ -64,7 +63,7 @@ final class DesktopStore implements ByteStore {
     public boolean list(Consumer<List<UUID>> pages) {
         String last = "";
         for (int page = 0; page < MAX_PAGES; page++) {
-            DesktopFrame reply = call(command(Type.LIST, last));
+            DesktopFrame reply = call(command(DesktopFrame.Type.LIST, last));
             if (page == 0 && reply.status() == Status.MISSING) {
                 return false;
             }
@@ -80,7 +79,7 @@ final class DesktopStore implements ByteStore {
 
     @Override
     public StoreUsage usage() {
-        return usage(call(command(Type.STAT, "")));
+        return usage(call(command(DesktopFrame.Type.STAT, "")));
     }
 
     /** Reads the reply to STAT. Throws STORE_UNAVAILABLE if it is an error. */

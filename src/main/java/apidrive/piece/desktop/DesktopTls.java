@@ -8,7 +8,6 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Map;
 import java.util.function.Supplier;
-import apidrive.common.tls.HelloExtensions;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -16,6 +15,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 
+import apidrive.common.tls.HelloExtensions;
 import apidrive.common.tls.ServerCertificate;
 import apidrive.common.wire.DesktopProtocol;
 import org.slf4j.Logger;

@@ -121,9 +121,8 @@ public final class PieceTable {
 
     /** Returns the next {@link #PAGE} keys in ascending order, or fewer at the end. Empty {@code after}: the first. */
     List<UUID> keysAfter(UUID directory, Optional<UUID> after) {
-        Sql.Reader<UUID> key = row -> row.getObject(1, UUID.class);
-        return withPermit(connection -> after.isEmpty() ? Sql.rows(connection, FIRST_KEYS, key, directory, PAGE)
-                : Sql.rows(connection, NEXT_KEYS, key, directory, after.get(), PAGE));
+        return withPermit(connection -> after.isEmpty() ? Sql.rows(connection, FIRST_KEYS, Sql::uuid, directory, PAGE)
+                : Sql.rows(connection, NEXT_KEYS, Sql::uuid, directory, after.get(), PAGE));
     }
 
     /** Counts whole slots, also those of chunks. The capacity is lower if the disk has less room than the slots. */

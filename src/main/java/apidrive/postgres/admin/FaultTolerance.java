@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
+import apidrive.api.admin.health.DriveHealthResource;
 import apidrive.common.health.Check;
 import apidrive.common.health.Finding;
 import apidrive.common.health.Health;
@@ -53,6 +54,11 @@ public record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStat
                 .orElse(group.isPresent()
                         ? "Any one machine may fail now: nothing is lost, and the others carry on by themselves."
                         : "Any one machine may fail now, provided that your PostgreSQL cluster fails over by itself.");
+    }
+
+    /** Returns the decision as the admin page shows it. */
+    public DriveHealthResource.Safety safety() {
+        return new DriveHealthResource.Safety(health, mayFail(), sentence());
     }
 
     /** Returns the worst check that forbids the promise. */

@@ -53,7 +53,7 @@ public final class SwitchResource {
     public Document post(Document body, @Context HttpServletRequest request) {
         Optional<NodeId> target = body.get("To").map(to -> NodeId.parse(to.toString())
                 .orElseThrow(() -> MALFORMED.because("To must be the id of a server")));
-        Roster after = actions.run(AccessFilter.actor(request), "switch-primary",
+        Roster after = actions.call(AccessFilter.actor(request), "switch-primary",
                 target.map(NodeId::toString).orElse("any standby"), () -> switchTo(target));
         return new Document().with("Id", after.primary().address().node().toString())
                 .with("Url", after.primary().address().url().toString()).with("Epoch", after.epoch());

@@ -83,11 +83,14 @@ public final class DirectoryCopy implements AutoCloseable {
 
     /** Makes the server a primary that needs no standby, and gives all roles new passwords. Can be repeated. */
     public void promote() throws IOException {
-        superuser().autocommit(connection -> {
+        boolean isPromoted = superuser().autocommit(connection -> {
             Sql.run(connection, "ALTER SYSTEM RESET ALL");
             Sql.run(connection, "SELECT pg_reload_conf()");
-            return Sql.first(connection, PROMOTE, row -> row.getBoolean(1)).filter(isDone -> isDone);
-        }).orElseThrow(() -> new IOException("its promotion has not ended"));
+            return Sql.first(connection, PROMOTE, row -> row.getBoolean(1)).orElse(false);
+        });
+        if (!isPromoted) {
+            throw new IOException("its promotion has not ended");
+        }
         Passwords next = Passwords.pending(folder);
         superuser().run(connection -> Passwords.apply(connection, Passwords.ALL_ROLES, next.all()));
         next.confirm();

@@ -5,14 +5,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.sql.Disk;
+import apidrive.common.sql.Sql;
 
 /**
  * A PostgreSQL server that starts and stops with the node, and stores its data in the node's folder. Every
@@ -108,11 +107,11 @@ public final class EmbeddedDatabase implements AutoCloseable {
         try (Connection connection = server.connect();
              Statement statement = connection.createStatement()) {
             for (String role : List.of(tenant.owner(), tenant.runner())) {
-                String command = exists(connection, ROLE, role) ? "ALTER" : "CREATE";
+                String command = Sql.exists(connection, ROLE, role) ? "ALTER" : "CREATE";
                 String password = role.equals(tenant.owner()) ? tenant.ownerPassword() : tenant.runnerPassword();
                 statement.execute(command + " ROLE " + role + " LOGIN PASSWORD '" + password + "'");
             }
-            if (!exists(connection, DATABASE, tenant.name())) {
+            if (!Sql.exists(connection, DATABASE, tenant.name())) {
                 statement.execute("CREATE DATABASE " + tenant.name() + " OWNER " + tenant.owner());
             }
             statement.execute("REVOKE ALL ON DATABASE " + tenant.name() + " FROM PUBLIC");
@@ -164,25 +163,16 @@ public final class EmbeddedDatabase implements AutoCloseable {
         try (Connection connection = server.connect();
              Statement statement = connection.createStatement()) {
             for (String role : List.of(OWNER, RUNNER)) {
-                if (!exists(connection, ROLE, role)) {
+                if (!Sql.exists(connection, ROLE, role)) {
                     statement.execute("CREATE ROLE " + role + " LOGIN PASSWORD '" + password(role) + "'");
                 }
             }
-            if (!exists(connection, DATABASE, NAME)) {
+            if (!Sql.exists(connection, DATABASE, NAME)) {
                 statement.execute("CREATE DATABASE " + NAME + " OWNER " + OWNER);
             }
         } catch (SQLException e) {
             close();
             throw new IllegalStateException("its roles could not be created: " + e.getMessage(), e);
-        }
-    }
-
-    private static boolean exists(Connection connection, String query, String name) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(query)) {
-            statement.setString(1, name);
-            try (ResultSet rows = statement.executeQuery()) {
-                return rows.next();
-            }
         }
     }
 }

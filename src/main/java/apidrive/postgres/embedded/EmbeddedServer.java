@@ -9,6 +9,7 @@ import javax.sql.DataSource;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
+import com.google.common.collect.Comparators;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -150,7 +151,6 @@ final class EmbeddedServer implements AutoCloseable {
     }
 
     private static Duration backOff(Duration pause) {
-        Duration twice = pause.multipliedBy(2);
-        return twice.compareTo(MAX_PAUSE) < 0 ? twice : MAX_PAUSE;
+        return Comparators.min(pause.multipliedBy(2), MAX_PAUSE);
     }
 }

@@ -99,6 +99,7 @@ final class ServerSetup {
         return plan.exposure().map(ServerPlan.Exposure::ports).orElse(List.of(0));
     }
 
+    @SuppressWarnings("AddressSelection")  // LOCAL_HOST is an IP address
     private int choosePort(List<Integer> ports) throws IOException {
         String address = plan.exposure().map(ServerPlan.Exposure::address).orElse(LOCAL_HOST);
         for (int port : withRetries(ports)) {

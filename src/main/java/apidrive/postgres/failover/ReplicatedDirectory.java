@@ -125,7 +125,7 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
         return member.flatMap(GroupMember::view);
     }
 
-    @Override
+    /** Returns why this node's own server last failed to start, clone or stream; empty while it works. */
     public Optional<String> localProblem() {
         return failure.or(() -> member.flatMap(GroupMember::keeper).filter(keeper -> !keeper.isWorking())
                 .flatMap(ServerKeeper::lastError));

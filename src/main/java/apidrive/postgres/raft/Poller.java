@@ -3,6 +3,7 @@ package apidrive.postgres.raft;
 import java.time.Duration;
 
 import apidrive.common.job.Threads;
+import com.google.common.util.concurrent.Uninterruptibles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +32,7 @@ final class Poller implements AutoCloseable {
     public void close() {
         isClosed = true;
         thread.interrupt();
-        Uninterrupted.join(thread, SealedCalls.TIMEOUT);
+        Uninterruptibles.joinUninterruptibly(thread, SealedCalls.TIMEOUT);
     }
 
     private void run() {

@@ -5,6 +5,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.common.job.Threads;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.microraft.executor.RaftNodeExecutor;
 import io.microraft.impl.task.HeartbeatTask;
 import io.microraft.impl.task.LeaderElectionTimeoutTask;
@@ -70,7 +71,8 @@ final class RaftThread implements RaftNodeExecutor, AutoCloseable {
         if (!executor.isShutdown()) {
             executor.execute(executor::shutdown);  // in turn, because the tasks before it may submit further ones
         }
-        if (!Uninterrupted.join(thread, STOP_TIMEOUT)) {
+        Uninterruptibles.joinUninterruptibly(thread, STOP_TIMEOUT);  // a node that stops is often interrupted
+        if (thread.isAlive()) {
             throw new IllegalStateException("the Raft thread does not stop; check the disk of the data folder");
         }
     }

@@ -39,7 +39,7 @@ class LimitsTest {
 
     @Test
     void limits_chunks_per_address_and_reports_the_remaining_quota() {
-        try (TestNode node = TestNode.start(Map.of("rate-chunks", "2", "rate-period", "P1D"))) {
+        try (TestNode node = TestNode.start(Map.of("rate-chunks", "2"))) {
             TestClient caller = TestClient.of(node);
             Reply first = caller.put("/api/drive/chunk", new byte[] {1});
             caller.put("/api/drive/chunk", new byte[] {2});

@@ -2,14 +2,15 @@ package apidrive.api.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.util.Map;
+
 import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.parser.text.TestDocuments;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
-import java.io.IOException;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 

@@ -357,14 +357,14 @@ class UploadTest {
 
     @Test
     void an_upload_expires_unless_it_makes_progress() {
-        try (TestNode brief = TestNode.startWithMovableClock(Map.of("upload-lifetime", "PT5H"))) {
+        try (TestNode brief = TestNode.startWithMovableClock(Map.of())) {
             TestClient web = TestClient.of(brief);
             Reply created = web.post(PATH, new byte[0], "Tus-Resumable", "1.0.0", "Upload-Length", "10");
             Instant first = expires(created);
-            assertThat(first).isCloseTo(brief.now().plus(Duration.ofHours(5)), within(MAX_WAIT));
+            assertThat(first).isCloseTo(brief.now().plus(Duration.ofDays(1)), within(MAX_WAIT));
             brief.advanceClock(Duration.ofHours(4));
             assertThat(expires(web.call("PATCH", created.header("Location"), new byte[2], headers(0)))).isAfter(first);
-            brief.advanceClock(Duration.ofHours(5).plusSeconds(1));
+            brief.advanceClock(Duration.ofDays(1).plusSeconds(1));
             assertThat(web.head(created.header("Location"), "Tus-Resumable", "1.0.0").status()).isEqualTo(404);
             assertThat(web.call("PATCH", created.header("Location"), new byte[2], headers(2)).status()).isEqualTo(404);
         }

@@ -80,8 +80,7 @@ class AccountPagesIT {
 
     @AfterEach
     void noScriptFailed() {
-        assertThat(browser.consoleWarnings())
-                .allMatch(complaint -> complaint.contains("responded with a status of 4"));
+        browser.assertNoScriptFailed();
     }
 
     @Test

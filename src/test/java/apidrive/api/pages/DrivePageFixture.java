@@ -39,8 +39,7 @@ abstract class DrivePageFixture extends PageFixture {
     @AfterEach
     void noScriptFailed() {
         browser.size(1280, 900);
-        assertThat(browser.consoleWarnings()).allMatch(warning -> warning.contains("responded with a status of 4")
-                || warning.contains("Indexing all PDF objects"));
+        browser.assertNoScriptFailed("Indexing all PDF objects");
     }
 
     static void signIn() {

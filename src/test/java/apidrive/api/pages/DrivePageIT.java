@@ -84,15 +84,15 @@ class DrivePageIT extends DrivePageFixture {
 
     @Test
     void shows_how_many_files_of_a_large_folder_are_copied() throws SQLException {
-        open("Archive", "Scans/first", "Scans/last");
-        TestFiles.multiply(node.directory(), idOf("Archive/Scans/first"), 1_198);
+        open("Records", "Scans/first", "Scans/last");
+        TestFiles.multiply(node.directory(), idOf("Records/Scans/first"), 1_198);
         browser.driver.navigate().refresh();
 
         try (Connection other = node.directory().owner().getConnection()) {
             other.setAutoCommit(false);
             Sql.rows(other, """
                     SELECT FROM directory.content JOIN directory.version USING (space, content)
-                     WHERE entry = ? FOR UPDATE OF content""", row -> row, idOf("Archive/Scans/last"));
+                     WHERE entry = ? FOR UPDATE OF content""", row -> row, idOf("Records/Scans/last"));
             act("Scans", "Copy");
             browser.click("Copy here");
 

@@ -39,8 +39,7 @@ class EncryptedPagesIT extends PageFixture {
 
     @AfterEach
     void noScriptFailed() {
-        assertThat(browser.consoleWarnings()).allMatch(warning -> warning.contains("responded with a status of 4")
-                || warning.contains("Cross-Origin-Opener-Policy"));
+        browser.assertNoScriptFailed("Cross-Origin-Opener-Policy");
     }
 
     @Test

@@ -49,7 +49,7 @@ class EndingAccessPagesIT {
 
     @AfterEach
     void noScriptFailed() {
-        assertThat(browser.consoleWarnings()).allMatch(warning -> warning.contains("responded with a status of 4"));
+        browser.assertNoScriptFailed();
     }
 
     @Test

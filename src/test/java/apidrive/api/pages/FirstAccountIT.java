@@ -6,12 +6,13 @@ import static apidrive.testing.TestAdmin.linkToken;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import apidrive.app.TestNode;
-import apidrive.common.wire.Document;
-import apidrive.testing.TestClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+
+import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
+import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import apidrive.common.job.Threads;
 import apidrive.testing.Browser;
@@ -118,6 +119,12 @@ final class PageBrowser extends Browser {
     /** The link to the uploaded file of this name. */
     String link(String file) {
         return driver.findElement(By.linkText(file)).getDomProperty("href");
+    }
+
+    /** Fails if the console has a warning, except one about a status 4xx or with one of the {@code harmless} texts. */
+    void assertNoScriptFailed(String... harmless) {
+        assertThat(consoleWarnings()).allMatch(warning -> warning.contains("responded with a status of 4")
+                || Stream.of(harmless).anyMatch(warning::contains));
     }
 
     void awaitState(String state) {

@@ -71,7 +71,7 @@ class PageLayoutIT extends PageFixture {
         browser.colours(scheme);
         browser.driver.get(node.uri("/docs/ops/backup/README.html").toString());
         new Actions(browser.driver).sendKeys("/", "exclude files", Keys.ENTER).perform();
-        browser.await("results", () -> browser.driver.getTitle().startsWith("exclude files"));
+        browser.awaitText("for “exclude files”");
         browser.screenshot("docs-search-" + name);
         assertThat(browser.driver.executeScript("return innerWidth")).as("not zoomed out").isEqualTo((long) width);
         assertFitsAndIsAccessible();

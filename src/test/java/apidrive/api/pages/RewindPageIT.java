@@ -85,7 +85,7 @@ class RewindPageIT {
 
     @AfterEach
     void noScriptFailed() {
-        assertThat(browser.consoleWarnings()).allMatch(warning -> warning.contains("responded with a status of 4"));
+        browser.assertNoScriptFailed();
     }
 
     @Test

@@ -2,11 +2,12 @@ package apidrive.api.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.IntStream;
+
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
-import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,7 @@ class SearchPageIT extends PageFixture {
     @AfterEach
     void noScriptFailed() {
         browser.size(1280, 900);
-        assertThat(browser.consoleWarnings()).allMatch(warning -> warning.contains("responded with a status of 4"));
+        browser.assertNoScriptFailed();
     }
 
     @Test

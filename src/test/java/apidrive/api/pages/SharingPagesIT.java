@@ -12,8 +12,6 @@ import java.util.List;
 
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
-import jakarta.ws.rs.POST;
-import jakarta.ws.rs.PUT;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 

@@ -48,7 +48,7 @@ class StoragePageIT {
 
     @AfterEach
     void noScriptFailed() {
-        assertThat(browser.consoleWarnings()).allMatch(warning -> warning.contains("responded with a status of 4"));
+        browser.assertNoScriptFailed();
     }
 
     @Test

@@ -10,15 +10,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import apidrive.api.s3.format.S3Failure;
-import apidrive.app.Shared;
-import apidrive.app.TestNode;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.xml.MalformedXml;
 import apidrive.common.xml.XmlElement;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,33 +25,10 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.Tag;
 
 /** Lifecycle rules through S3. {@code LifecycleTest} checks what they delete. */
-class LifecycleRulesTest {
+class LifecycleRulesTest extends BucketFixture {
     private static final String ENABLED = "<Status>Enabled</Status>";
     private static final String A_DAY = "<Expiration><Days>1</Days></Expiration>";
     private static final String TAG = "<Tag><Key>a</Key><Value>b</Value></Tag>";
-
-    @Shared
-    private static TestNode node;
-    private static TestS3 s3;
-    private static S3Client owner;
-
-    private String bucket;
-
-    @BeforeAll
-    static void start() {
-        s3 = TestS3.on(node, "lifecycle");
-        owner = s3.client();
-    }
-
-    @AfterAll
-    static void stop() {
-        s3.close();
-    }
-
-    @BeforeEach
-    void createBucket() {
-        bucket = s3.newBucket();
-    }
 
     @Test
     void returns_the_rules_as_they_were_set() {

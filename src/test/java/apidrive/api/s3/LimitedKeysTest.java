@@ -6,11 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.stream.Stream;
 
-import apidrive.app.Shared;
-import apidrive.app.TestNode;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -25,28 +21,9 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Access keys that are limited to a bucket or a folder in it, or to reading or adding. */
-class LimitedKeysTest {
-    @Shared
-    private static TestNode node;
-    private static TestS3 s3;
-    private static S3Client owner;
-
-    private String bucket;
-
-    @BeforeAll
-    static void start() {
-        s3 = TestS3.on(node, "limited-keys");
-        owner = s3.client();
-    }
-
-    @AfterAll
-    static void stop() {
-        s3.close();
-    }
-
+class LimitedKeysTest extends BucketFixture {
     @BeforeEach
     void createObjects() {
-        bucket = s3.newBucket();
         Stream.of("a/in/old", "a/in2/secret", "secret").forEach(key -> put(owner, key));
     }
 

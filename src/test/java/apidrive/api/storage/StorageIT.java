@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
-import apidrive.client.http.ServerResponse;
 import apidrive.common.health.Result;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
@@ -279,7 +278,7 @@ class StorageIT {
     }
 
     private static List<Document> stores(TestClient person, String space) {
-        return ServerResponse.documents(status(person, space), "Stores");
+        return status(person, space).documents("Stores");
     }
 
     private static Document policy(Document status) {

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Path;
 
 import apidrive.testing.TestClient;
+import apidrive.testing.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,10 +34,11 @@ class AdminLinkIT {
         }
     }
 
+    @Thorough
     @Test
     void reports_an_unreachable_database() throws Exception {
         try (WarProcess command = WarProcess.command(folder.resolve("log"), "admin-link", "--jdbc-url",
-                "jdbc:postgresql://127.0.0.1:1/none", "--database-wait", "PT0S", "--data", folder.toString())) {
+                "jdbc:postgresql://127.0.0.1:1/none", "--data", folder.toString())) {
             assertThat(command.awaitExit()).isEqualTo(1);
             assertThat(command.output()).contains("No link was made. The database did not answer within")
                     .doesNotContain("\tat ");

@@ -43,7 +43,7 @@ class OperatorsIT {
             Path settings = Files.writeString(folder.resolve("settings"), "join-file = " + list + "\n");
             int port = Ports.next();
             List<String> options = List.of("--config", settings.toString(), "--port", Integer.toString(port), "--url",
-                    "http://127.0.0.1:" + port, "--allow-private-peers", "true", "--gossip-period", "PT0.2S",
+                    "http://127.0.0.1:" + port, "--allow-private-peers", "true",
                     "--open-network", "true", "--join", one.uri("") + "," + two.uri(""));
             List<String> without = new ArrayList<>(options);
             without.addAll(List.of("--join-file", ""));

@@ -4,6 +4,7 @@ import static apidrive.chunk.ChunkStoreContract.MONTH;
 import static apidrive.chunk.ChunkStoreContract.NOON;
 import static apidrive.chunk.ChunkStoreContract.chunk;
 import static apidrive.chunk.ChunkStoreContract.get;
+import static apidrive.chunk.ChunkStoreContract.peerCopy;
 import static apidrive.chunk.ChunkStoreContract.puts;
 import static apidrive.common.problem.Problem.OBJECT_DELETED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -433,6 +434,6 @@ class PinsTest {
     }
 
     private static Put copy(Chunk chunk, UUID... pins) {
-        return Put.copy(chunk, 3, Instant.EPOCH, Set.of(pins));
+        return peerCopy(chunk, 3, Instant.EPOCH, Set.of(pins));
     }
 }

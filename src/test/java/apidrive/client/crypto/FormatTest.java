@@ -16,8 +16,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
-import apidrive.client.chunks.FileDigest;
-import apidrive.client.http.ServerResponse;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -46,7 +44,7 @@ class FormatTest {
     @Test
     void names_match_the_vectors() {
         assertThat(key.id()).isEqualTo(text(vectors, "KeyId"));
-        assertThat(ServerResponse.documents(vectors, "Paths")).isNotEmpty().allSatisfy(path -> {
+        assertThat(vectors.documents("Paths")).isNotEmpty().allSatisfy(path -> {
             assertThat(key.encryptPath(text(path, "Plain"))).isEqualTo(text(path, "Stored"));
             assertThat(key.decryptPath(text(path, "Stored"))).contains(text(path, "Plain"));
         });
@@ -62,7 +60,7 @@ class FormatTest {
 
     @Test
     void files_match_the_vectors() {
-        assertThat(ServerResponse.documents(vectors, "Files")).isNotEmpty().allSatisfy(vector -> {
+        assertThat(vectors.documents("Files")).isNotEmpty().allSatisfy(vector -> {
             byte[] plain = plain((int) vector.number("Size").orElseThrow());
             EncryptedUpload upload = upload(plain);
             byte[] stored = read(upload, 0);
@@ -161,7 +159,7 @@ class FormatTest {
 
     private EncryptedUpload upload(byte[] plain) throws IOException {
         Path file = Files.write(folder.resolve("file"), plain);
-        return new EncryptedUpload(key, file, FileDigest.of(file), salt);
+        return new EncryptedUpload(key, file, Digest.ofFile(file).toString(), salt);
     }
 
     private static byte[] read(EncryptedUpload upload, long offset) throws IOException {

@@ -20,16 +20,15 @@ import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
-import apidrive.directory.base.connection.DirectoryIdentity;
 import org.junit.jupiter.api.Test;
 
 /** Which releases and entries of the block list a node accepts. */
 class DirectorySignatureTest {
     private static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
     private static final NodeKey KEY = NodeKey.generate(new SecureRandom());
-    private static final DirectorySigner FIRST = new DirectoryIdentity(KEY, 1);
-    private static final DirectorySigner RESTORED = new DirectoryIdentity(KEY, 2);
-    private static final DirectorySigner STRANGER = new DirectoryIdentity(NodeKey.generate(new SecureRandom()), 9);
+    private static final DirectorySigner FIRST = new DirectorySigner(KEY, 1);
+    private static final DirectorySigner RESTORED = new DirectorySigner(KEY, 2);
+    private static final DirectorySigner STRANGER = new DirectorySigner(NodeKey.generate(new SecureRandom()), 9);
     private static final UUID ONE = PinId.create(KEY.id());
     private static final UUID OTHER = PinId.create(KEY.id());
     private static final ChunkId CHUNK = Chunk.of(new byte[] {1}).id();

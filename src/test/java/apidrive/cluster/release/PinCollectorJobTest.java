@@ -28,7 +28,6 @@ import apidrive.cluster.replication.replica.ReplicaStores;
 import apidrive.cluster.replication.rpc.RemoteReplicaStore;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.base.connection.DirectoryIdentity;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +35,7 @@ import org.junit.jupiter.api.Test;
 class PinCollectorJobTest {
     private static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
     private static final NodeId OWNER = SmallNetwork.node(1);
-    private static final DirectorySigner DIRECTORY = new DirectoryIdentity(NodeKey.generate(new SecureRandom()), 1);
+    private static final DirectorySigner DIRECTORY = new DirectorySigner(NodeKey.generate(new SecureRandom()), 1);
     private static final UUID KEPT = pin(1);
     private static final UUID DELETED = pin(2);
     private static final Chunk CHUNK = Chunk.of(new byte[] {1});
@@ -205,7 +204,7 @@ class PinCollectorJobTest {
         NodeId honest = SmallNetwork.node(2);
         network.directories.put(honest, DIRECTORY.key().id());
         signers.put(honest, Optional.of(DIRECTORY));
-        signers.put(OWNER, Optional.of(new DirectoryIdentity(NodeKey.generate(new SecureRandom()), 1)));
+        signers.put(OWNER, Optional.of(new DirectorySigner(NodeKey.generate(new SecureRandom()), 1)));
         round(0);
 
         assertThat(released()).containsExactly(DELETED);

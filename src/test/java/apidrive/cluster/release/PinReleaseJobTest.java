@@ -22,7 +22,6 @@ import apidrive.cluster.replication.replica.LocalReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.replication.rpc.RemoteReplicaStore;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.base.connection.DirectoryIdentity;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -137,7 +136,7 @@ class PinReleaseJobTest {
             }
             return Buffers.join(route.answer(peer, Buffers.join(body)));
         }), releases(here, new MemoryEpochs(KEY.id())), Runnable::run);
-        return new PinReleaseJob(new PinReleaseJob.Locked(directory, () -> new DirectoryIdentity(KEY, epoch), () -> {
+        return new PinReleaseJob(new PinReleaseJob.Locked(directory, () -> new DirectorySigner(KEY, epoch), () -> {
             if (hasLostLock) {
                 throw NOT_READY.because("simulated");
             }

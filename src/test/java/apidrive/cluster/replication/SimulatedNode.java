@@ -10,7 +10,6 @@ import apidrive.cluster.membership.member.NodeKey;
 import apidrive.cluster.release.DirectorySigner;
 import apidrive.common.placement.Placement;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.base.connection.DirectoryIdentity;
 
 /**
  * A simulated node: its disk and clock, which survive restarts, and its process while it is running. Each has a
@@ -72,7 +71,7 @@ final class SimulatedNode implements InstantSource {
     }
 
     DirectorySigner signer() {
-        return new DirectoryIdentity(key, epoch);
+        return new DirectorySigner(key, epoch);
     }
 
     double rate() {

@@ -18,12 +18,11 @@ import apidrive.cluster.release.DirectorySigner;
 import apidrive.cluster.release.PinId;
 import apidrive.common.placement.Placement;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.base.connection.DirectoryIdentity;
 
 /** The nodes of a simulation, the network between them, and the current faults. */
 final class World {
     /** The directory that signs the block list of a closed network. It is never away. */
-    static final DirectorySigner DRIVE = new DirectoryIdentity(NodeKey.generate(new SecureRandom()), 1);
+    static final DirectorySigner DRIVE = new DirectorySigner(NodeKey.generate(new SecureRandom()), 1);
     private static final Lease LEASE = new Lease(Duration.ofDays(30));
     private static final int USUAL_COPIES = 3;
     private static final int USUAL_PACE = 15_000;

@@ -10,16 +10,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import apidrive.app.TestNode;
-import apidrive.common.sql.Sql;
-import apidrive.legacy.sos.Raw;
-import apidrive.testing.Reply;
-import apidrive.testing.TestClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
+
+import apidrive.app.TestNode;
+import apidrive.common.sql.Sql;
+import apidrive.legacy.sos.Raw;
+import apidrive.testing.Reply;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestThreads;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -48,7 +48,7 @@ class StrangersInNetworkIT {
     @Test
     void chunks_whose_only_copies_are_on_one_node_count_in_full() {
         try (TestNode first = TestNode.start(TestNetwork.closed(TestNode.NETWORK_KEY_FILE));
-                TestNode second = first.startPeer(Map.of("weight", "0"))) {
+                TestNode second = first.startPeer(Map.of("slots", "0"))) {
             for (int i = 0; i < 6; i++) {
                 TestClient.of(first).put("/api/drive/chunk?copies=1", "chunk " + i).is(200);
             }

@@ -22,8 +22,9 @@ import apidrive.app.TestNode;
 import apidrive.client.Cli;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.cluster.release.DirectorySignature;
+import apidrive.cluster.release.DirectorySigner;
+import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.base.connection.DirectoryIdentity;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDesktop;
 import org.junit.jupiter.api.Test;
@@ -74,22 +75,22 @@ class DesktopNodesIT {
     @Test
     void a_relayed_command_needs_the_signature_of_the_directory_in_its_epoch() {
         NodeKey key = NodeKey.generate(new SecureRandom());
-        DirectoryIdentity directory = new DirectoryIdentity(key, 2);
-        DesktopRelay relay = new DesktopRelay(new Desktops(id -> Optional.empty(), (id, usage) -> { },
+        DirectorySigner directory = new DirectorySigner(key, 2);
+        PeerRoute route = new DesktopRelay(new Desktops(id -> Optional.empty(), (id, usage) -> { },
                 Optional::empty),
-                null, null, () -> directory, store -> "ada");
+                null, null, () -> directory, store -> "ada").route();
         byte[] changed = call(directory);
         changed[DirectorySignature.BYTES]++;
 
-        assertThat(relay.handle(key.id(), call(directory))).isEmpty();
-        for (byte[] forged : List.of(changed, call(new DirectoryIdentity(key, 1)),
-                call(new DirectoryIdentity(NodeKey.generate(new SecureRandom()), 2)))) {
-            assertThatThrownBy(() -> relay.handle(key.id(), forged)).isInstanceOfSatisfying(ProblemException.class,
+        assertThat(route.handle(key.id(), call(directory))).isEmpty();
+        for (byte[] forged : List.of(changed, call(new DirectorySigner(key, 1)),
+                call(new DirectorySigner(NodeKey.generate(new SecureRandom()), 2)))) {
+            assertThatThrownBy(() -> route.handle(key.id(), forged)).isInstanceOfSatisfying(ProblemException.class,
                     refusal -> assertThat(refusal.problem()).isEqualTo(FORBIDDEN));
         }
     }
 
-    private static byte[] call(DirectoryIdentity signer) {
+    private static byte[] call(DirectorySigner signer) {
         byte[] message = Wire.bytes(Wire.HELLO + Wire.STAT);
         return ByteBuffer.allocate(DirectorySignature.BYTES + message.length)
                 .put(DirectorySignature.sign(signer, DirectorySignature.Purpose.MEMBER_COMMAND, message).encoded())

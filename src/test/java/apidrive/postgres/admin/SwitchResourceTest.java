@@ -70,11 +70,6 @@ class SwitchResourceTest {
             }
 
             @Override
-            public Optional<String> localProblem() {
-                return Optional.empty();
-            }
-
-            @Override
             public boolean compareAndSet(Roster expected, Roster next) {
                 proposals.add(next);
                 return false;

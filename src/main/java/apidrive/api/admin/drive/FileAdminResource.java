@@ -99,10 +99,8 @@ public final class FileAdminResource {
     @Path("files/{space}")
     public void delete(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
             @Context HttpServletRequest request) {
-        actions.run(AccessFilter.actor(request), "delete-file", space + "/" + path, () -> {
-            directory.delete(FilePath.parse(space, path), AccessFilter.admin(request), Precondition.NONE, true);
-            return null;
-        });
+        actions.run(AccessFilter.actor(request), "delete-file", space + "/" + path, () ->
+                directory.delete(FilePath.parse(space, path), AccessFilter.admin(request), Precondition.NONE, true));
     }
 
     private List<Usage> countFiles() {

@@ -65,7 +65,7 @@ public final class FsckResource {
             return false;
         }
         try {
-            return actions.run(actor, "repair-" + finding.kind().text(), finding.subject(), () -> {
+            return actions.call(actor, "repair-" + finding.kind().text(), finding.subject(), () -> {
                 finding.repair().get().run();
                 return true;
             });

@@ -31,9 +31,7 @@ public final class OutsideDataResource {
     @DELETE
     public void remove(@PathParam("name") String name, @Context HttpServletRequest request) {
         Strangers owner = Strangers.ofAccount(accounts.get(name).id());
-        actions.run(AccessFilter.actor(request), "remove-outside-data", name, () -> {
-            remover.remove(owner, AccessFilter.admin(request));
-            return owner;
-        });
+        actions.run(AccessFilter.actor(request), "remove-outside-data", name,
+                () -> remover.remove(owner, AccessFilter.admin(request)));
     }
 }

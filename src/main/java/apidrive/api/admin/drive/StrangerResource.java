@@ -119,9 +119,7 @@ public final class StrangerResource {
     }
 
     private void remove(Strangers strangers, String subject, HttpServletRequest request) {
-        actions.run(AccessFilter.actor(request), "remove-anonymous-data", subject, () -> {
-            remover.remove(strangers, AccessFilter.admin(request));
-            return strangers;
-        });
+        actions.run(AccessFilter.actor(request), "remove-anonymous-data", subject,
+                () -> remover.remove(strangers, AccessFilter.admin(request)));
     }
 }

@@ -1,6 +1,7 @@
 package apidrive.api.admin.health;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 import apidrive.common.health.Check;
 import apidrive.common.health.Finding;
@@ -8,8 +9,6 @@ import apidrive.common.health.Health;
 import apidrive.common.health.Topic;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.postgres.admin.FaultTolerance;
-import apidrive.postgres.admin.SafetyMonitor;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -18,19 +17,28 @@ import jakarta.ws.rs.Produces;
 @Path("/api/admin/health")
 @Produces(Format.JSON_TYPE)
 public final class DriveHealthResource {
-    private final SafetyMonitor monitor;
+    /**
+     * The health of the drive, and what follows from it.
+     *
+     * @param mayFail how many machines may fail now: 0 or 1
+     * @param summary says this in a sentence; if none may, also why, and what to do
+     */
+    public record Safety(Health health, int mayFail, String summary) {
+    }
 
-    public DriveHealthResource(SafetyMonitor monitor) {
-        this.monitor = monitor;
+    private final Supplier<Safety> current;
+
+    public DriveHealthResource(Supplier<Safety> current) {
+        this.current = current;
     }
 
     /** {@code Checks} has the worst result of each check on any server, the worst first. */
     @GET
     public Document get() {
-        FaultTolerance tolerance = monitor.tolerance();
-        Health health = tolerance.health();
+        Safety safety = current.get();
+        Health health = safety.health();
         return new Document().with("Result", health.result().text()).with("Headline", health.headline())
-                .with("MayFail", tolerance.mayFail()).with("Summary", tolerance.sentence())
+                .with("MayFail", safety.mayFail()).with("Summary", safety.summary())
                 .with("Checks", health.worstOfEachTopic().stream().map(worst -> describe(worst, health)).toList());
     }
 

@@ -82,7 +82,7 @@ public final class NetworkResource {
     @Consumes(Format.JSON_TYPE)
     public Document join(Document body, @Context HttpServletRequest request) {
         List<String> urls = urls(body);
-        List<JoinResult> joined = actions.run(AccessFilter.actor(request), "join-network", String.join(" ", urls),
+        List<JoinResult> joined = actions.call(AccessFilter.actor(request), "join-network", String.join(" ", urls),
                 () -> membership.join(urls));
         return new Document().with("Servers", joined.stream().map(result -> new Document()
                 .with("Url", result.url().toString()).with("Id", result.id().map(NodeId::toString).orElse(null))
@@ -106,10 +106,7 @@ public final class NetworkResource {
                     + "is embedded, let another full node join first. Otherwise stop this server, and run "
                     + "'apidrive directory restore' on another one");
         }
-        actions.run(AccessFilter.actor(request), "set-state", state, () -> {
-            membership.declare(declared);
-            return null;
-        });
+        actions.run(AccessFilter.actor(request), "set-state", state, () -> membership.declare(declared));
         return new Document().with("State", state);
     }
 
@@ -118,7 +115,7 @@ public final class NetworkResource {
     @Path("servers/{id}")
     public void forget(@PathParam("id") String text, @Context HttpServletRequest request) {
         NodeId id = NodeId.parse(text).orElseThrow(() -> MALFORMED.because("'" + text + "' is not a server's id"));
-        boolean isForgotten = actions.run(AccessFilter.actor(request), "forget-server", id.toString(),
+        boolean isForgotten = actions.call(AccessFilter.actor(request), "forget-server", id.toString(),
                 () -> membership.forget(id));
         if (!isForgotten) {
             throw NOT_FOUND.because("there is no server " + id + " that is dead or has left");

@@ -163,7 +163,8 @@ public final class RepairResource {
                             completeCopies.getAsInt());
                 }
             }
-            rows.add(new Document().with("Replicas", replicas.stream().map(id -> indexOf(id, indexes)).toList())
+            replicas.forEach(id -> indexes.putIfAbsent(id, indexes.size()));
+            rows.add(new Document().with("Replicas", replicas.stream().map(indexes::get).toList())
                     .with("Chunks", chunks).with("Complete", minComplete));
         }
         return new Document().with("Copies", copies).with("Possible", Math.min(copies, placement.size()))
@@ -188,11 +189,5 @@ public final class RepairResource {
         jobs.runNow(repair.scrub().name());
         pieceScrub.run();
         audit.add(AccessFilter.actor(request), "scrub-now", "network", Audit.DONE);
-    }
-
-    private static int indexOf(NodeId id, Map<NodeId, Integer> indexes) {
-        Integer next = indexes.size();
-        Integer known = indexes.putIfAbsent(id, next);
-        return known == null ? next : known;
     }
 }

@@ -65,9 +65,6 @@ public final class BlockResource {
     }
 
     private void change(String action, ChunkId id, boolean isBlocked, HttpServletRequest request) {
-        actions.run(AccessFilter.actor(request), action, id.toString(), () -> {
-            blocker.change(id, isBlocked);
-            return id;
-        });
+        actions.run(AccessFilter.actor(request), action, id.toString(), () -> blocker.change(id, isBlocked));
     }
 }

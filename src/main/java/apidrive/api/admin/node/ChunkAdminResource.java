@@ -64,7 +64,7 @@ public final class ChunkAdminResource {
     @Path("{id}/renew")
     public Document renew(@PathParam("id") String id, @Context HttpServletRequest request) {
         ChunkId chunk = QueryParameters.chunk(id);
-        Map<ChunkId, Instant> renewed = actions.run(AccessFilter.actor(request), "renew-chunk", chunk.toString(),
+        Map<ChunkId, Instant> renewed = actions.call(AccessFilter.actor(request), "renew-chunk", chunk.toString(),
                 () -> chunks.renew(List.of(chunk)));
         if (!renewed.containsKey(chunk)) {
             throw ChunkProblems.of(CHUNK_NOT_FOUND, chunk);

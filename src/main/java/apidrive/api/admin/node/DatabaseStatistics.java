@@ -1,13 +1,12 @@
 package apidrive.api.admin.node;
 
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
-import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
+import apidrive.common.wire.Document;
 
 /** Reads PostgreSQL's statistics: size, partitions, connections and slow statements. */
 public final class DatabaseStatistics {
@@ -44,77 +43,59 @@ public final class DatabaseStatistics {
              WHERE dbid = (SELECT oid FROM pg_database WHERE datname = current_database())
              ORDER BY mean_exec_time DESC LIMIT ?""";
 
-    /** The PostgreSQL server. {@code bytes} is the size of the whole database. */
-    public record Server(String version, long bytes, int maxConnections, Instant startedAt, boolean isStandby,
-            String synchronousCommit, String fsync) {
-    }
-
-    /**
-     * An expiry partition, with {@code rows} as of the last ANALYZE. The times are empty for the partition of pinned
-     * chunks, which is never dropped.
-     */
-    public record Partition(String name, Optional<Instant> startsAt, Optional<Instant> endsAt, long bytes, long rows,
-            boolean isEmpty) {
-    }
-
-    /** The number of connections of one program in one state. */
-    public record Connections(String program, String state, long count) {
-    }
-
-    /** A running statement. {@code waitsFor} is its wait event, or empty. */
-    public record Running(String sql, double millis, String waitsFor) {
-    }
-
-    /** A statement as {@code pg_stat_statements} counts it. */
-    public record Slow(String sql, long calls, double meanMillis, double maxMillis) {
-    }
-
     private final Database database;
 
     public DatabaseStatistics(Database database) {
         this.database = database;
     }
 
-    public Server server() {
-        return list(SERVER, row -> new Server(row.getString(1), row.getLong(2), row.getInt(3),
-                Instants.instant(row, 4), row.getBoolean(5), row.getString(6), row.getString(7))).get(0);
+    /** Returns all statistics. {@code Bytes} is the size of the whole database. */
+    Document describe() {
+        Document server = database.first(SERVER, row -> new Document().with("Version", row.getString(1))
+                .with("Bytes", row.getLong(2)).with("StartedAt", Instants.instant(row, 4))
+                .with("Standby", row.getBoolean(5)).with("SynchronousCommit", row.getString(6))
+                .with("Fsync", row.getString(7)).with("MaxConnections", row.getInt(3))).orElseThrow();
+        return server.with("Connections", connections()).with("Partitions", partitions()).with("Running", running())
+                .with("Slowest", slowest().orElse(null));
     }
 
     /** Returns the names of the settings that are off, so that a crash can lose committed transactions. */
     public List<String> unsafeSettings() {
-        return list(UNSAFE, row -> row.getString(1));
+        return database.rows(UNSAFE, row -> row.getString(1));
     }
 
-    /** Returns at most 1,000 partitions: the one for pinned chunks, then the others in order of expiry. */
-    public List<Partition> partitions() {
-        return list(PARTITIONS, row -> new Partition(row.getString(1), Instants.nullable(row, 2),
-                Instants.nullable(row, 3), row.getLong(4), row.getLong(5), row.getBoolean(6)), MAX_PARTITIONS);
+    /**
+     * Returns at most 1,000 partitions: the one for pinned chunks, which has no times and is never dropped, then the
+     * others in order of expiry. {@code Rows} is as of the last ANALYZE.
+     */
+    private List<Document> partitions() {
+        return database.rows(PARTITIONS, row -> new Document().with("Name", row.getString(1))
+                .with("StartsAt", Instants.nullable(row, 2).orElse(null))
+                .with("EndsAt", Instants.nullable(row, 3).orElse(null)).with("Bytes", row.getLong(4))
+                .with("Rows", row.getLong(5)).with("IsEmpty", row.getBoolean(6)), MAX_PARTITIONS);
     }
 
-    public List<Connections> connections() {
-        return list(CONNECTIONS, row -> new Connections(row.getString(1), row.getString(2), row.getLong(3)));
+    /** Returns the number of connections of each program in each state. */
+    private List<Document> connections() {
+        return database.rows(CONNECTIONS, row -> new Document().with("Program", row.getString(1))
+                .with("State", row.getString(2)).with("Count", row.getLong(3)));
     }
 
-    /** Returns the running statements, oldest first. */
-    public List<Running> running() {
-        return list(RUNNING, row -> new Running(row.getString(1), row.getDouble(2), row.getString(3)), MAX_STATEMENTS);
+    /** Returns the running statements, oldest first. {@code WaitsFor} is the wait event, or empty. */
+    private List<Document> running() {
+        return database.rows(RUNNING, row -> new Document().with("Sql", row.getString(1))
+                .with("Ms", row.getDouble(2)).with("WaitsFor", row.getString(3)), MAX_STATEMENTS);
     }
 
     /** Returns the statements with the highest mean time; empty if pg_stat_statements is missing or not readable. */
-    public Optional<List<Slow>> slowest() {
-        List<String> schema = list(EXTENSION, row -> row.getString(1));
-        if (schema.isEmpty()) {
-            return Optional.empty();
-        }
+    private Optional<List<Document>> slowest() {
+        Optional<String> schema = database.first(EXTENSION, row -> row.getString(1));
         try {
-            return Optional.of(list(SLOWEST.formatted(schema.get(0)), row -> new Slow(row.getString(1), row.getLong(2),
-                    row.getDouble(3), row.getDouble(4)), MAX_STATEMENTS));
+            return schema.map(name -> database.rows(SLOWEST.formatted(name), row -> new Document()
+                    .with("Sql", row.getString(1)).with("Calls", row.getLong(2)).with("MeanMs", row.getDouble(3))
+                    .with("MaxMs", row.getDouble(4)), MAX_STATEMENTS));
         } catch (SqlFailure failure) {
             return Optional.empty();
         }
-    }
-
-    private <T> List<T> list(String sql, Sql.Reader<T> reader, Object... values) {
-        return database.rows(sql, reader, values);
     }
 }

@@ -113,10 +113,8 @@ public final class ObjectAdminResource {
     @Path("{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
         ChunkId root = reader.open(id).object().id();
-        actions.run(AccessFilter.actor(request), "delete-object", root.toString(), () -> {
-            peers.delete(root, List.of(), true);
-            return null;
-        });
+        actions.run(AccessFilter.actor(request), "delete-object", root.toString(),
+                () -> peers.delete(root, List.of(), true));
     }
 
     /** Returns the number of leaves, plus one for the root. */

@@ -12,7 +12,6 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-import apidrive.client.chunks.FileDigest;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
@@ -21,6 +20,7 @@ import apidrive.client.files.DrivePath;
 import apidrive.client.files.FileHash;
 import apidrive.client.files.RemoteFileReader;
 import apidrive.client.http.StreamedBody;
+import apidrive.common.wire.Digest;
 
 /**
  * Downloads a file from the drive. Writes to a partial file next to the target, and renames it once all bytes have
@@ -43,7 +43,7 @@ public final class Download {
 
     /** Returns the file that collects the bytes with this hash, until they replace the target. */
     public static Path partialFile(Path target, String hash) {
-        String tag = FileDigest.ofText(hash + target.getFileName()).substring(0, TAG_DIGITS);
+        String tag = Digest.ofText(hash + target.getFileName()).toString().substring(0, TAG_DIGITS);
         return target.resolveSibling("apidrive-" + tag + ".part");
     }
 

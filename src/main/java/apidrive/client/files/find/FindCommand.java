@@ -1,20 +1,20 @@
 package apidrive.client.files.find;
 
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.files.DriveOptions;
 import apidrive.client.files.DrivePath;
-import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
 import apidrive.common.text.Formats;
 import apidrive.common.wire.Document;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,7 +61,7 @@ public final class FindCommand extends Subcommand {
         do {
             parameters.put("limit", Integer.toString(Math.min(PAGE_SIZE, limit - found)));
             page = search(parameters);
-            List<Document> entries = ServerResponse.documents(page, "Entries");
+            List<Document> entries = page.documents("Entries");
             entries.forEach(this::print);
             found += entries.size();
             isComplete &= page.get("IsComplete", Boolean.class).orElse(true);
@@ -111,7 +111,7 @@ public final class FindCommand extends Subcommand {
                 entry.text("ModifiedAt").map(Instant::parse).map(Table::time).orElse(""),
                 Table.printable(path.toString()));
         if (entry.get("Passage").isPresent()) {
-            String passage = ServerResponse.documents(entry, "Passage").stream()
+            String passage = entry.documents("Passage").stream()
                     .map(piece -> piece.text("Text").orElse("")).collect(Collectors.joining());
             out().printf(ROW, "", "", "  " + Table.printable(passage.replaceAll("\\s+", " ").strip()));
         }

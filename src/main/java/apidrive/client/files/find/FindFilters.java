@@ -1,12 +1,5 @@
 package apidrive.client.files.find;
 
-import apidrive.client.cli.CommandFailure;
-import apidrive.client.cli.ExitCode;
-import apidrive.client.cli.Moment;
-import apidrive.client.files.DriveFiles;
-import apidrive.client.files.DriveOptions;
-import apidrive.client.files.DrivePath;
-import apidrive.client.http.Http;
 import java.math.BigDecimal;
 import java.time.ZonedDateTime;
 import java.util.LinkedHashMap;
@@ -16,6 +9,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import apidrive.client.cli.CommandFailure;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Moment;
+import apidrive.client.files.DriveFiles;
+import apidrive.client.files.DriveOptions;
+import apidrive.client.files.DrivePath;
+import apidrive.client.http.Http;
 import picocli.CommandLine.Option;
 
 /** The options of {@code find} that select files by other things than words. */

@@ -9,7 +9,6 @@ import apidrive.client.cli.Table;
 import apidrive.client.files.DriveFiles;
 import apidrive.client.files.DriveHistory;
 import apidrive.client.files.DrivePath;
-import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
 import apidrive.common.wire.Document;
 
@@ -36,8 +35,8 @@ final class Preview {
     void printItems(Effect effect, PrintWriter out) throws InterruptedException {
         String after = "";
         for (long left = count(effect); left > 0; ) {
-            List<Document> items = ServerResponse.documents(history.previewRewind(folder, moment,
-                    "&only=" + effect.text() + "&limit=" + PAGE + "&after=" + ServerUrl.encoded(after)), "Entries");
+            String paging = "&only=" + effect.text() + "&limit=" + PAGE + "&after=" + ServerUrl.encoded(after);
+            List<Document> items = history.previewRewind(folder, moment, paging).documents("Entries");
             for (Document item : items) {
                 after = item.text("Path").orElseThrow();
                 out.printf(ROW, effect.text(), item.text("From").map(from -> plain(from) + " -> ").orElse(""),

@@ -7,7 +7,6 @@ import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.login.ServerOptions;
 import apidrive.common.wire.Document;
-import jakarta.ws.rs.PATCH;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -12,7 +12,6 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.files.DrivePath;
-import apidrive.client.http.ServerResponse;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.login.ServerOptions;
 import apidrive.common.wire.Document;
@@ -43,7 +42,7 @@ public final class SharesCommand extends Subcommand {
         Optional<String> query = Optional.of("");
         while (query.isPresent()) {
             Document page = options.authenticated().get(options.server().api(route + query.get()));
-            for (Document share : ServerResponse.documents(page, "Entries")) {
+            for (Document share : page.documents("Entries")) {
                 out().println(isJson ? Table.json(share) : line(share));
             }
             query = page.get("Next").map(next -> "?after=" + ServerUrl.encoded(next.toString()));

@@ -1,5 +1,7 @@
 package apidrive.cluster.membership.member;
 
+import static apidrive.common.placement.SplitMix64.mix;
+
 import java.util.List;
 
 import apidrive.common.wire.NodeId;
@@ -59,12 +61,5 @@ public final class MemberDigests {
             return 0;
         }
         return mix(id.high() ^ mix(id.low() ^ mix(2 * sequence + (observed == ObservedState.DEAD ? 1 : 0))));
-    }
-
-    /** Mixes the bits with the finaliser of SplitMix64 (Steele et al. 2014). */
-    private static long mix(long value) {
-        long first = (value ^ value >>> 30) * 0xBF58476D1CE4E5B9L;
-        long second = (first ^ first >>> 27) * 0x94D049BB133111EBL;
-        return second ^ second >>> 31;
     }
 }

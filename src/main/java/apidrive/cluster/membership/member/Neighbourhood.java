@@ -1,5 +1,7 @@
 package apidrive.cluster.membership.member;
 
+import static apidrive.common.placement.SplitMix64.mix;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -61,12 +63,5 @@ public final class Neighbourhood {
         if (lowest.size() > maxSize) {
             lowest.remove();
         }
-    }
-
-    /** Spreads bits evenly (the finaliser of SplitMix64: Steele, Lea and Flood 2014). */
-    private static long mix(long value) {
-        long mixed = (value ^ value >>> 30) * 0xBF58476D1CE4E5B9L;
-        mixed = (mixed ^ mixed >>> 27) * 0x94D049BB133111EBL;
-        return mixed ^ mixed >>> 31;
     }
 }

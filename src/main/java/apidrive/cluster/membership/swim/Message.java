@@ -10,8 +10,6 @@ public sealed interface Message {
     /** The size limit for received messages; real ones are much smaller. */
     int MAX_BYTES = 16_384;
 
-    NodeId from();
-
     List<Rumour> rumours();
 
     /**

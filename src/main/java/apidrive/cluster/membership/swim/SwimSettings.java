@@ -3,6 +3,7 @@ package apidrive.cluster.membership.swim;
 import java.time.Duration;
 
 import apidrive.cluster.membership.member.Announcement;
+import apidrive.common.config.Timings;
 
 /**
  * The parameters of the membership protocol. Nodes should use similar values, but nothing breaks if they differ.
@@ -19,9 +20,9 @@ import apidrive.cluster.membership.member.Announcement;
  */
 public record SwimSettings(Duration period, Duration timeout, int helpers, int suspicionMultiplier,
         int maxSuspicionMultiplier, int confirmations, int retransmissions, int rumourBytes, Duration exchange) {
-    /** Two seconds leave room for a TLS handshake at 200 ms latency; 4 KiB carry two dozen announcements. */
-    public static final SwimSettings DEFAULT = new SwimSettings(Duration.ofSeconds(2), Duration.ofMillis(900), 3, 3, 6,
-            3, 3, 4_096, Duration.ofSeconds(30));
+    /** A probe gets almost half of the period; 4 KiB carry two dozen announcements. */
+    public static final SwimSettings DEFAULT = new SwimSettings(Timings.DEFAULT.gossipPeriod(),
+            Duration.ofMillis(900), 3, 3, 6, 3, 3, 4_096, Duration.ofSeconds(30));
 
     public SwimSettings {
         if (timeout.multipliedBy(2).compareTo(period) > 0) {

@@ -18,12 +18,12 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 import apidrive.cluster.replication.replica.ClusterView;
-import apidrive.cluster.replication.replica.LocalReplicaStore;
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.cluster.replication.replica.ReplicaStores;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.NodeId;
+import com.google.common.collect.Iterables;
 
 /**
  * Fetches chunks that this node lacks. It tries the replicas first, starting with the less busy of two picked at
@@ -98,7 +98,7 @@ public final class HedgedReader {
                 byNode.computeIfAbsent(candidates.get(0), node -> new ArrayList<>()).add(id);
             }
         }
-        byNode.forEach((node, wanted) -> LocalReplicaStore.batches(wanted, ReplicaStore.MAX_CHUNKS).forEach(batch -> {
+        byNode.forEach((node, wanted) -> Iterables.partition(wanted, ReplicaStore.MAX_CHUNKS).forEach(batch -> {
             CompletableFuture<Map<ChunkId, Replica>> call = fetchFrom(node, batch, true)
                     .exceptionally(failed -> Map.of());
             batch.forEach(id -> results.put(id, call.thenCompose(replicas -> replicas.containsKey(id)

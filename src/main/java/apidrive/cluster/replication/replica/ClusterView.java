@@ -37,12 +37,6 @@ public interface ClusterView {
      */
     List<NodeId> servingPin(UUID pin);
 
-    /** Returns the other reachable nodes that announce this directory, in the order of their ids. */
-    default List<NodeId> serving(NodeId directory) {
-        return servingPin(directory.uuid()).stream()
-                .filter(node -> directoryOf(node).equals(Optional.of(directory))).toList();
-    }
-
     /** Returns the number of nodes that store chunks, including this one and those that do not answer; at least 1. */
     int size();
 

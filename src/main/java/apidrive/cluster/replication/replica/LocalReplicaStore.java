@@ -5,7 +5,6 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +30,7 @@ import apidrive.common.problem.Problem;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
+import com.google.common.collect.Iterables;
 
 /** Serves the chunks of this node to its peers. Times are sent as durations, because clocks differ. */
 public final class LocalReplicaStore implements ReplicaStore {
@@ -90,7 +90,7 @@ public final class LocalReplicaStore implements ReplicaStore {
     /** Reads local chunks without their pins. Omits missing and damaged ones. */
     public static Map<ChunkId, Replica> read(Collection<ChunkId> ids, LocalChunks local, Instant now) {
         Map<ChunkId, Replica> found = new HashMap<>();
-        batches(ids, ChunkStore.MAX_GET).forEach(batch -> local.copies(batch).forEach((id, read) -> {
+        Iterables.partition(ids, ChunkStore.MAX_GET).forEach(batch -> local.copies(batch).forEach((id, read) -> {
             if (read.refusal().isEmpty()) {
                 StoredChunk stored = read.stored();
                 Duration left = Duration.between(now, stored.leasedUntil());
@@ -194,16 +194,6 @@ public final class LocalReplicaStore implements ReplicaStore {
     public void acknowledgeHints(List<HintAck> copies) {
         queue.remove(copies.stream().filter(copy -> !copy.node().equals(network.self()))
                 .map(copy -> new HealQueue.Hint(copy.id(), copy.node(), Set.of())).toList());
-    }
-
-    /** Splits the items into lists of at most {@code max}, in order. */
-    public static <T> List<List<T>> batches(Collection<T> all, int max) {
-        List<T> list = List.copyOf(all);
-        List<List<T>> batches = new ArrayList<>();
-        for (int from = 0; from < list.size(); from += max) {
-            batches.add(list.subList(from, Math.min(list.size(), from + max)));
-        }
-        return batches;
     }
 
     private static List<LeaseInfo> toLeases(List<InventoryEntry> stored, Instant now) {

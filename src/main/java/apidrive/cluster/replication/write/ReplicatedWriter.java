@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,6 +23,7 @@ import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.replication.replica.HealQueue;
 import apidrive.cluster.replication.replica.Replica;
 import apidrive.cluster.replication.replica.ReplicaStores;
+import apidrive.common.job.Futures;
 import apidrive.common.job.Job;
 import apidrive.common.owner.Owner;
 import apidrive.common.placement.Placement;
@@ -179,8 +179,7 @@ public final class ReplicatedWriter {
         if (failure == null) {
             write.quorum().onRefused(node, refusal.get());
         } else {
-            boolean isWrapped = failure instanceof CompletionException && failure.getCause() != null;
-            write.quorum().onFailed(node, isWrapped ? failure.getCause() : failure);
+            write.quorum().onFailed(node, Futures.unwrap(failure));
         }
         sendToFallbacks(write);
     }

@@ -20,6 +20,7 @@ import java.util.UUID;
 import apidrive.cluster.membership.KnownDirectory;
 import apidrive.cluster.membership.KnownDirectory.Position;
 import apidrive.cluster.membership.member.NodeKey;
+import apidrive.cluster.release.DirectorySigner;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Schema;
@@ -58,7 +59,7 @@ public final class DirectoryCheck {
      * @param server   when its PostgreSQL server started, which tells the servers of a cluster apart
      * @param isShared whether other nodes use it too, or may do so
      */
-    record Passed(DirectoryIdentity identity, Instant server, boolean isShared, DirectoryCopies copies) {
+    record Passed(DirectorySigner identity, Instant server, boolean isShared, DirectoryCopies copies) {
     }
 
     private record Row(Position position, String encryptedKey, boolean isBehind, SchemaVersion version,
@@ -132,7 +133,7 @@ public final class DirectoryCheck {
         long heartbeat = isShared || position.heartbeat() == 0 ? heartbeat(row) : position.heartbeat();
         new DataFingerprint(database).current();  // after a restore, skips ids before this node stores a file
         known.advance(new Position(position.directory(), position.epoch(), heartbeat));
-        return new Passed(new DirectoryIdentity(key, position.epoch()), row.server(), isShared, copies);
+        return new Passed(new DirectorySigner(key, position.epoch()), row.server(), isShared, copies);
     }
 
     /** An embedded directory always has them. Any other is the DBA's to check. */
@@ -231,10 +232,13 @@ public final class DirectoryCheck {
         return database.inTransaction(connection -> {
             Sql.run(connection, LOCK_TIMEOUT);
             long number = Sql.first(connection, HEARTBEAT, row -> row.getLong(1), self.uuid()).orElseThrow();
-            Sql.first(connection, READ, Row::of, self.uuid(), self.uuid())
+            boolean isSame = Sql.first(connection, READ, Row::of, self.uuid(), self.uuid())
                     .filter(row -> row.server().equals(checked.server())
                             && row.position().epoch() == checked.position().epoch())
-                    .orElseThrow(() -> new DirectoryRefusal(UNREACHABLE, "the server changed during the check"));
+                    .isPresent();
+            if (!isSame) {
+                throw new DirectoryRefusal(UNREACHABLE, "the server changed during the check");
+            }
             return number;
         });
     }

@@ -10,6 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
+import apidrive.cluster.release.DirectorySigner;
 import apidrive.common.job.Activity;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
@@ -101,7 +102,7 @@ public final class DirectoryConnection implements AutoCloseable {
      * Returns the identity as of the last check. Waits like {@link #database}, but not while a server that is about
      * to stop still answers: that server may be waiting for a transaction of the caller.
      */
-    public DirectoryIdentity identity() {
+    public DirectorySigner identity() {
         Verdict last = verdict;
         return (isCurrent(last) ? last.passed().orElseThrow() : awaitNextVerdict(deadline())).identity();
     }

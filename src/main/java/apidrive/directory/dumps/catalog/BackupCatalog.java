@@ -73,6 +73,7 @@ public final class BackupCatalog {
     }
 
     /** Reads a file that {@link #write} wrote. The caller must close the stream. */
+    @SuppressWarnings("StreamResourceLeak")  // the caller closes it
     public static Stream<CatalogItem> read(Path file) throws IOException {
         return Files.lines(file).map(CatalogItem::parse);
     }

@@ -12,6 +12,7 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
 import apidrive.directory.files.content.PartSizes;
 import apidrive.directory.files.rows.FileRows;
@@ -85,7 +86,7 @@ public final class SpaceTree {
 
     /** Returns the id of the directory. */
     public UUID directory() {
-        return database.first(DIRECTORY, row -> row.getObject(1, UUID.class)).orElseThrow();
+        return database.first(DIRECTORY, Sql::uuid).orElseThrow();
     }
 
     /** The number of the top folder. */
@@ -111,8 +112,7 @@ public final class SpaceTree {
 
     /** Returns the pin of the object with this root, which is the content itself or one of its parts. */
     public UUID pin(UUID content, Digest root) {
-        return database.first(PIN_OF_PART, row -> row.getObject(1, UUID.class), space, content, root.bytes())
-                .orElse(content);
+        return database.first(PIN_OF_PART, Sql::uuid, space, content, root.bytes()).orElse(content);
     }
 
     private Page<Child> page(String sql, long folder, String from) {

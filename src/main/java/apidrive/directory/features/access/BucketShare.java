@@ -58,7 +58,9 @@ record BucketShare(Change change, FilePath path, Bucket bucket) {
         Connection connection = change.connection();
         Caller caller = change.caller();
         if (caller.isGuest()) {  // adds only to what the owner has opened
-            lock().orElseThrow(() -> FORBIDDEN.because("the bucket has just been closed"));
+            if (lock().isEmpty()) {
+                throw FORBIDDEN.because("the bucket has just been closed");
+            }
             return;
         }
         change.require(Action.SHARE);
@@ -112,7 +114,6 @@ record BucketShare(Change change, FilePath path, Bucket bucket) {
 
     /** Waits for the uploads that {@linkplain #holdIfReady hold} the share. */
     private Optional<UUID> lock() throws SQLException {
-        return Sql.first(change.connection(), LOCK, row -> row.getObject(1, UUID.class),
-                bucket.space(), bucket.entry());
+        return Sql.first(change.connection(), LOCK, Sql::uuid, bucket.space(), bucket.entry());
     }
 }

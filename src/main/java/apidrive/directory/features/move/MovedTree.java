@@ -74,7 +74,8 @@ record MovedTree(Change target, int source, Found folder, long entry, boolean ha
     /**
      * Lists the tree of {@code top}, which gets {@code key} in {@code folder}.
      *
-     * @param since the start of the {@linkplain apidrive.directory.files.lookup.VisibleHistory history} that the mover has of it
+     * @param since the start of the {@linkplain apidrive.directory.files.lookup.VisibleHistory history} that the mover
+     * has of it
      */
     static MovedTree list(Change target, ChangeTarget top, Instant since, Found folder, String key)
             throws SQLException {

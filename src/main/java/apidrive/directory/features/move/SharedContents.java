@@ -43,7 +43,7 @@ public final class SharedContents {
 
     /** Adds those of the contents that the space {@code to} lacks. */
     static void add(Connection connection, int from, int to, Collection<UUID> contents) throws SQLException {
-        List<UUID> added = Sql.rows(connection, COPY, row -> row.getObject(1, UUID.class), to,
+        List<UUID> added = Sql.rows(connection, COPY, Sql::uuid, to,
                 connection.createArrayOf("uuid", contents.toArray()), from);
         if (!added.isEmpty()) {
             Array ids = connection.createArrayOf("uuid", added.toArray());

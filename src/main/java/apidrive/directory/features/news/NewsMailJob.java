@@ -96,8 +96,7 @@ public final class NewsMailJob implements Job {
         if (waiting.get() > 0 || !isDirectoryUp.getAsBoolean()) {
             return BUSY;
         }
-        List<UUID> due =
-                database.rows(DUE, row -> row.getObject(1, UUID.class), now.minus(MAX_AGE), now.minus(DELAY), now);
+        List<UUID> due = database.rows(DUE, Sql::uuid, now.minus(MAX_AGE), now.minus(DELAY), now);
         for (UUID person : due) {
             if (mailer.offer(() -> write(person, now))) {
                 waiting.incrementAndGet();

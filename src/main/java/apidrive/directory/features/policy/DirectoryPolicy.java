@@ -1,7 +1,6 @@
 package apidrive.directory.features.policy;
 
 import static apidrive.common.problem.Problem.FIXED_BY_SETTING;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URI;
 import java.sql.Connection;
@@ -89,7 +88,7 @@ public final class DirectoryPolicy {
         }
         if (!chosen.equals(stored.chosen()) || !PolicyRows.read(connection).inForce().equals(stored.inForce())) {
             PolicyRows.update(connection, chosen);
-            Audit.recordSuccess(connection, actor, "change-policy", new String(Format.JSON.write(changes), UTF_8));
+            Audit.recordSuccess(connection, actor, "change-policy", Format.toJson(changes));
         }
     }
 

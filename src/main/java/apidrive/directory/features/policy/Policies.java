@@ -1,7 +1,5 @@
 package apidrive.directory.features.policy;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.List;
 import java.util.Optional;
 
@@ -32,8 +30,7 @@ public final class Policies {
     public Policies(Database database, NodeId self, NodeConfig config, boolean startsDrive) {
         this.database = database;
         this.ownSettings = PolicySetting.of(self, config);
-        this.saved = database.first(READ,
-                row -> DrivePolicy.of(Format.JSON.readDocument(row.getString(1).getBytes(UTF_8))));
+        this.saved = database.first(READ, row -> DrivePolicy.of(Format.parseJson(row.getString(1))));
         this.current =
                 PolicySetting.apply(ownSettings, saved.orElse(startsDrive ? DrivePolicy.OPEN : DrivePolicy.PRIVATE));
     }
@@ -61,7 +58,7 @@ public final class Policies {
     synchronized void accept(DrivePolicy policy) {
         current = PolicySetting.apply(ownSettings, policy);
         if (!saved.equals(Optional.of(policy))) {
-            database.update(SAVE, new String(Format.JSON.write(policy.toDocument()), UTF_8));
+            database.update(SAVE, Format.toJson(policy.toDocument()));
             saved = Optional.of(policy);
         }
     }

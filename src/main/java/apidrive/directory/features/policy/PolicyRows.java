@@ -1,7 +1,5 @@
 package apidrive.directory.features.policy;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -62,8 +60,7 @@ final class PolicyRows {
 
     /** Records a setting, unless its node has recorded one for the same member. */
     static void add(Connection connection, PolicySetting setting) throws SQLException {
-        Sql.run(connection, ADD_SETTING, setting.node().uuid(), setting.member(),
-                new String(Format.JSON.write(setting.override()), UTF_8));
+        Sql.run(connection, ADD_SETTING, setting.node().uuid(), setting.member(), Format.toJson(setting.override()));
     }
 
     static void delete(Connection connection, PolicySetting setting) throws SQLException {
@@ -75,8 +72,7 @@ final class PolicyRows {
         String[] overrides = (String[]) row.getArray("overrides").getArray();
         List<PolicySetting> settings = new ArrayList<>();
         for (int i = 0; i < nodes.length; i++) {
-            settings.add(
-                    new PolicySetting(new NodeId(nodes[i]), Format.JSON.readDocument(overrides[i].getBytes(UTF_8))));
+            settings.add(new PolicySetting(new NodeId(nodes[i]), Format.parseJson(overrides[i])));
         }
         return new Stored(new DrivePolicy(row.getBoolean("is_claimed"),
                 PublicAccess.parse(row.getString("public_access")).orElseThrow(),

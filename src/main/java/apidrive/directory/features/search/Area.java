@@ -13,16 +13,20 @@ import apidrive.directory.base.path.EntryId;
  * @param condition on the columns {@code space}, {@code entry} and {@code parent} of a row in one of these spaces
  */
 record Area(int[] spaces, Fragment condition) {
-    /** The planner expects few rows from {@code unnest}, and so always puts them into a hash table. */
-    private static final String WITH_SUBFOLDERS = """
-            WITH RECURSIVE folder (space, entry) AS (
-                ?
+    /** A recursive query: the folders that the first argument selects, and those below them that meet the second. */
+    static final String FOLDERS = """
+            folder (space, entry) AS (
+                %s
                  UNION
                 SELECT child.* FROM folder, LATERAL (
                        SELECT space, entry FROM directory.entry
-                        WHERE space = folder.space AND parent = folder.entry AND right(key, 1) = '/'
-                        ORDER BY key OFFSET 0) AS child)
-            SELECT unnest(array_agg(space)), unnest(array_agg(entry)) FROM folder""";
+                        WHERE space = folder.space AND parent = folder.entry AND right(key, 1) = '/' AND %s
+                        ORDER BY key OFFSET 0) AS child)""";
+    /** The planner expects few rows from {@code unnest}, and so always puts them into a hash table. */
+    private static final String WITH_SUBFOLDERS = """
+            WITH RECURSIVE %s
+            SELECT unnest(array_agg(space)), unnest(array_agg(entry)) FROM folder"""
+            .formatted(FOLDERS.formatted("?", "true"));
     private static final String TRASH =
             "SELECT space, entry FROM directory.entry WHERE space = ANY (?) AND parent IS NULL AND key = 'trash/'";
 

@@ -29,13 +29,7 @@ public record TreeQuery(List<Top> tops, Condition condition, List<Order> order, 
                        SELECT * FROM directory.entry
                         WHERE space = (SELECT space FROM directory.space WHERE name = space_name) AND entry = id
                         LIMIT 1) AS found),
-            folder AS (
-                SELECT space, entry FROM place WHERE version IS NULL
-                 UNION
-                SELECT child.* FROM folder, LATERAL (
-                       SELECT space, entry FROM directory.entry
-                        WHERE space = folder.space AND parent = folder.entry AND right(key, 1) = '/' AND key <> '/'
-                        ORDER BY key OFFSET 0) AS child),
+            %s,
             found AS (
                 SELECT * FROM place WHERE (space, parent) NOT IN (SELECT * FROM folder)
                  UNION ALL
@@ -48,7 +42,8 @@ public record TreeQuery(List<Top> tops, Condition condition, List<Order> order, 
                     WHERE space = found.space AND entry = found.entry AND version = found.version
                     LIMIT 1) AS current ON true
              WHERE found.key NOT IN ('', '/') AND (?)
-             ORDER BY ? found.entry OFFSET ? LIMIT ?""";
+             ORDER BY ? found.entry OFFSET ? LIMIT ?"""
+            .formatted(Area.FOLDERS.formatted("SELECT space, entry FROM place WHERE version IS NULL", "key <> '/'"));
 
     /** One key of the order. */
     public record Order(Condition.Field field, boolean isDescending) {

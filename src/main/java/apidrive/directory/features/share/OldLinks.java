@@ -5,8 +5,8 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.base.identity.Audit;
 
 /**
- * The links that are older than the {@link apidrive.directory.features.policy.LinkRules}, and do not meet them. They keep
- * working until an administrator ends them: a changed setting must not cut off customers unseen. Thread-safe.
+ * The links that are older than the {@link apidrive.directory.features.policy.LinkRules}, and do not meet them. They
+ * keep working until an administrator ends them: a changed setting must not cut off customers unseen. Thread-safe.
  */
 public final class OldLinks {
     /**

@@ -37,7 +37,10 @@ public final class ShareUpdates {
     private static final String CURRENT = BY_ID + " AND share.space = ? AND share.entry = ?";
     /** Waits for a download that is being counted. */
     private static final String LOCK = "SELECT FROM directory.share WHERE id = ? AND space = ? FOR NO KEY UPDATE";
-    /** {@link apidrive.directory.files.lookup.VisibleHistory} begins at {@code created_at}, so a new right must move it. */
+    /**
+     * {@link apidrive.directory.files.lookup.VisibleHistory} begins at {@code created_at}, so a new right must move
+     * it.
+     */
     private static final String UPDATE = """
             WITH changed AS (
                 UPDATE directory.share SET password = ?, max_downloads = ?::integer, used_up_at = NULL,

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -45,15 +44,6 @@ public final class PieceSets {
             RETIRE + "space = ? AND pin = ? AND state = 'active' RETURNING release_at IS NOT NULL";
     private static final String RETIRE_WRITING = RETIRE + "space = ? AND piece_set = ? AND state = 'writing'";
     private static final String RETIRE_ABANDONED = RETIRE + "state = 'writing' AND due_at < ?";
-    /** A backup from before the deletion may need chunks that another space is about to replace by pieces. */
-    private static final String RETIRE_CONTENTS = """
-            WITH given AS (SELECT ?::integer AS space, ?::uuid[] AS contents, ?::timestamptz AS due_at),
-            postponed AS (
-                UPDATE directory.piece_set AS other SET release_at = given.due_at FROM given
-                 WHERE content = ANY (contents) AND other.space <> given.space AND state = 'active'
-                   AND COALESCE(release_at, 'infinity') < given.due_at)
-            UPDATE directory.piece_set AS own SET state = 'retired', due_at = given.due_at FROM given
-             WHERE content = ANY (contents) AND own.space = given.space AND state <> 'retired'""";
     private static final String CLAIM_SET = """
             INSERT INTO directory.piece_set (space, piece_set, content, pin, root, location, data_pieces,
                                              parity_pieces,
@@ -215,15 +205,6 @@ public final class PieceSets {
             }
             return isActive;
         });
-    }
-
-    /** Retires the sets of deleted contents, in the transaction that has deleted them. */
-    public static void retire(Connection connection, int space, Collection<UUID> contents, Instant deleteAt)
-            throws SQLException {
-        if (!contents.isEmpty()) {
-            Sql.run(connection, RETIRE_CONTENTS, space, connection.createArrayOf("uuid", contents.toArray()),
-                    deleteAt);
-        }
     }
 
     /**

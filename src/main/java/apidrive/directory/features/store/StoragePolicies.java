@@ -18,6 +18,7 @@ import apidrive.common.wire.Digest;
 import apidrive.directory.base.origin.OriginKind;
 import apidrive.directory.base.origin.Origins;
 import apidrive.directory.base.right.Caller;
+import apidrive.directory.base.right.Roles;
 
 /** The storage policies of spaces, and the contents that do not follow them yet. Thread-safe. */
 public final class StoragePolicies {
@@ -69,7 +70,7 @@ public final class StoragePolicies {
 
     /** Returns the policy of a space. Throws NOT_FOUND unless the caller manages the space. */
     public StoragePolicy get(String space, Caller caller) {
-        return of(database.autocommit(connection -> StoreRows.ownSpace(connection, space, caller)));
+        return of(database.autocommit(connection -> Roles.managedSpace(connection, space, caller)));
     }
 
     /**
@@ -80,7 +81,7 @@ public final class StoragePolicies {
         caller.requireSignIn();
         Layout layout = policy.layout();
         database.run(connection -> {
-            int number = StoreRows.ownSpace(connection, space, caller);
+            int number = Roles.managedSpace(connection, space, caller);
             requireStores(connection, number, layout);
             if (Sql.run(connection, SET, number, layout.location().text(), layout.data(), layout.parity(),
                     policy.minBytes(), policy.minAge().toSeconds()) > 0) {
@@ -97,13 +98,13 @@ public final class StoragePolicies {
     /** Counts the stores in this location that a space may use. Throws NOT_FOUND unless the caller manages it. */
     public int countStores(String space, Location location, Caller caller) {
         return database.autocommit(connection ->
-                StoreRows.usableBy(connection, StoreRows.ownSpace(connection, space, caller), location).size());
+                StoreRows.usableBy(connection, Roles.managedSpace(connection, space, caller), location).size());
     }
 
     /** Throws TOO_FEW_STORES if the space cannot use this layout, and NOT_FOUND unless the caller manages it. */
     public void requireStores(String space, Layout layout, Caller caller) {
         database.autocommit(connection -> {
-            requireStores(connection, StoreRows.ownSpace(connection, space, caller), layout);
+            requireStores(connection, Roles.managedSpace(connection, space, caller), layout);
             return null;
         });
     }

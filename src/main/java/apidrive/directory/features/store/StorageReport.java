@@ -13,6 +13,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Chunk;
 import apidrive.directory.base.right.Caller;
+import apidrive.directory.base.right.Roles;
 
 /**
  * Where the contents of a space are now, and whether they are safe.
@@ -78,7 +79,7 @@ public record StorageReport(List<Share> stores, List<Layout> layouts, long chunk
     /** Scans the rows of a space. Throws NOT_FOUND unless the caller manages it. */
     public static StorageReport of(Database database, String name, Caller caller) {
         return database.autocommit(connection -> {
-            int space = StoreRows.ownSpace(connection, name, caller);
+            int space = Roles.managedSpace(connection, name, caller);
             long[] bytes = Sql.first(connection, BYTES,
                     row -> new long[] {row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5)},
                     space, space, Chunk.MAX_BYTES).orElseThrow();

@@ -1,8 +1,5 @@
 package apidrive.directory.features.store;
 
-import static apidrive.common.problem.Problem.NOT_FOUND;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,11 +12,7 @@ import java.util.UUID;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.text.UpperCase;
-import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.base.right.Caller;
-import apidrive.directory.base.right.GroupRole;
-import apidrive.directory.base.right.Roles;
 
 /** Reads rows of {@code store}. The calling method owns the transaction. */
 public final class StoreRows {
@@ -28,11 +21,6 @@ public final class StoreRows {
             store, kind, settings::text, store.space, name, zone, is_draining, capacity, used, failing_since, error,
             recheck""";
     private static final String SELECT = "SELECT " + COLUMNS + " FROM directory.store";
-    private static final String OWN_SPACE = """
-            SELECT space, is_administrator OR 'manager ' || account = ANY (subjects)
-              FROM (SELECT ?::boolean, ?::text[]) AS caller (is_administrator, subjects), directory.space
-             WHERE name = ? AND account IS NOT NULL
-               AND (is_administrator OR 'account ' || account = ANY (subjects))""";
 
     private StoreRows() {
     }
@@ -62,29 +50,10 @@ public final class StoreRows {
         return Sql.rows(connection, SELECT, StoreRows::store);
     }
 
-    static String json(Map<String, String> values) {
-        Document document = new Document();
-        values.forEach(document::with);
-        return new String(Format.JSON.write(document), UTF_8);
-    }
-
     static Map<String, String> map(String json) {
         Map<String, String> values = new HashMap<>();
-        Format.JSON.readDocument(json.getBytes(UTF_8)).members()
-                .forEach((name, value) -> values.put(name, value.toString()));
+        Format.parseJson(json).members().forEach((name, value) -> values.put(name, value.toString()));
         return Map.copyOf(values);
-    }
-
-    /** Returns the number of a private space that the caller manages. Throws NOT_FOUND and FORBIDDEN. */
-    public static int ownSpace(Connection connection, String name, Caller caller) throws SQLException {
-        String text = name.contains("\0") ? "" : name;  // PostgreSQL refuses text with NUL
-        return Sql.first(connection, OWN_SPACE, row -> {
-            if (!row.getBoolean(2)) {
-                throw Roles.refusal(GroupRole.MANAGER, "see or change its storage, settings and webhooks");
-            }
-            return row.getInt(1);
-        }, caller.isAdministrator(), caller.subjects(connection), text)
-                .orElseThrow(() -> NOT_FOUND.because("you have no private space '" + name + "'"));
     }
 
     /** Reads {@link #COLUMNS} from the first columns. */

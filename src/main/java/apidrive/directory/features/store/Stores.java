@@ -18,15 +18,16 @@ import java.util.regex.Pattern;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import apidrive.common.wire.Document;
+import apidrive.common.wire.Format;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.identity.RecentSignIn;
 import apidrive.directory.base.origin.OriginKind;
 import apidrive.directory.base.origin.Origins;
 import apidrive.directory.base.right.Caller;
+import apidrive.directory.base.right.Roles;
 import apidrive.directory.base.secret.MasterKey;
 import apidrive.directory.features.policy.DrivePolicy;
-import apidrive.directory.people.credential.Credentials;
-import apidrive.directory.people.signin.ExternalSignIn;
 
 /**
  * Adds, lists and removes the stores of users. A space is named by an {@code Optional}; empty means the shared stores,
@@ -37,6 +38,10 @@ import apidrive.directory.people.signin.ExternalSignIn;
 public final class Stores implements StoreSecrets {
     private static final int MAX_PER_SPACE = 64;  // each store is checked regularly
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N} ._@+'’(),&-]{0,63}");
+    private static final String LOCK_ACCOUNT = "SELECT FROM directory.account WHERE name = ? FOR NO KEY UPDATE";
+    private static final String PASSWORD = """
+            SELECT FROM directory.account JOIN directory.credential USING (account)
+             WHERE account.name = ? AND kind = 'password'""";
     private static final String INSERT = """
             INSERT INTO directory.store (store, space, name, kind, zone, settings, secrets)
             VALUES (?, ?, ?, ?, ?, ?::jsonb, ?) ON CONFLICT DO NOTHING""";
@@ -149,7 +154,7 @@ public final class Stores implements StoreSecrets {
 
     /** Returns the keys of a few pieces that a store should have. */
     public List<UUID> samplePieces(UUID store) {
-        return database.rows(SAMPLE, row -> row.getObject(1, UUID.class), store);
+        return database.rows(SAMPLE, Sql::uuid, store);
     }
 
     @Override
@@ -173,13 +178,13 @@ public final class Stores implements StoreSecrets {
 
     public void add(Connection connection, Optional<String> space, Draft draft, Caller caller) throws SQLException {
         Optional<Integer> owner = ownerOfNew(connection, space, caller);
-        Credentials.lockAccount(connection, caller.actor());  // so that its concurrent requests count each other
+        caller.actor().lockAccount(connection);  // so that its concurrent requests count each other
         if (StoreRows.ownedBy(connection, owner).size() >= MAX_PER_SPACE) {
             throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores");
         }
         StoreAddress address = draft.address();
         if (Sql.run(connection, INSERT, address.id(), owner.orElse(null), draft.name(), address.kind().text(),
-                draft.zone(), StoreRows.json(address.settings()), encrypt(draft.secrets())) == 0) {
+                draft.zone(), Format.toJson(Document.of(address.settings())), encrypt(draft.secrets())) == 0) {
             throw NAME_TAKEN.because("there is already a store with the name '" + draft.name() + "'");
         }
         Origins.record(connection, new Origins.Target(OriginKind.STORE, address.id(), owner), caller.actor());
@@ -204,7 +209,7 @@ public final class Stores implements StoreSecrets {
         if (space.isEmpty() && !caller.isAdministrator()) {
             throw FORBIDDEN.because("only administrators manage shared stores");
         }
-        return space.isEmpty() ? Optional.empty() : Optional.of(StoreRows.ownSpace(connection, space.get(), caller));
+        return space.isEmpty() ? Optional.empty() : Optional.of(Roles.managedSpace(connection, space.get(), caller));
     }
 
     private Optional<Integer> ownerOfNew(Connection connection, Optional<String> space, Caller caller)
@@ -220,12 +225,15 @@ public final class Stores implements StoreSecrets {
 
     /** Counts under the lock of the account, so that concurrent calls cannot remove its last two such stores. */
     private static boolean isOnlySignIn(Connection connection, String name, int space, UUID id) throws SQLException {
-        return signInStores(connection, space).contains(id) && !ExternalSignIn.lock(connection, name).hasPassword()
-                && signInStores(connection, space).size() == 1;
+        if (!signInStores(connection, space).contains(id)) {
+            return false;
+        }
+        Sql.run(connection, LOCK_ACCOUNT, name);
+        return !Sql.exists(connection, PASSWORD, name) && signInStores(connection, space).size() == 1;
     }
 
     private static List<UUID> signInStores(Connection connection, int space) throws SQLException {
-        return Sql.rows(connection, SIGN_IN_STORES, row -> row.getObject(1, UUID.class), space);
+        return Sql.rows(connection, SIGN_IN_STORES, Sql::uuid, space);
     }
 
     private Map<String, String> secrets(Connection connection, String query, UUID store) throws SQLException {
@@ -235,6 +243,6 @@ public final class Stores implements StoreSecrets {
     }
 
     private String encrypt(Map<String, String> secrets) {
-        return masterKey.encrypt(StoreRows.json(secrets));
+        return masterKey.encrypt(Format.toJson(Document.of(secrets)));
     }
 }

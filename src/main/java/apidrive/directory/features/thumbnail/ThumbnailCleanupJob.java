@@ -81,7 +81,7 @@ public final class ThumbnailCleanupJob implements Job {
 
     /** Counts a new row with a picture of this many bytes; returns false, and counts nothing, if there is no room. */
     boolean tryAdd(int pictureBytes) {
-        long room = pictureBytes + ROW_BYTES;
+        long room = (long) pictureBytes + ROW_BYTES;
         long fitsUpTo = maxBytes - room;
         return mayDiskGrow.getAsBoolean()
                 && bytes.getAndUpdate(used -> used <= fitsUpTo ? used + room : used) <= fitsUpTo;

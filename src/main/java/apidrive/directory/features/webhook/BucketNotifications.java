@@ -11,8 +11,7 @@ import java.util.Optional;
 import apidrive.common.sql.Database;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Right;
-import apidrive.directory.features.store.StoreRows;
-import apidrive.directory.files.change.Directory;
+import apidrive.directory.base.right.Roles;
 import apidrive.directory.files.lookup.Bucket;
 
 /**
@@ -21,11 +20,9 @@ import apidrive.directory.files.lookup.Bucket;
  * member, with a key that is not limited. Methods throw BUCKET_NOT_FOUND, NOT_FOUND and FORBIDDEN. Thread-safe.
  */
 public final class BucketNotifications {
-    private final Directory directory;
     private final Database database;
 
-    public BucketNotifications(Directory directory, Database database) {
-        this.directory = directory;
+    public BucketNotifications(Database database) {
         this.database = database;
     }
 
@@ -58,7 +55,7 @@ public final class BucketNotifications {
             throws SQLException {
         caller.limit().requireNone();
         Bucket.require(connection, space, bucket, caller, Right.CHANGE);
-        return Webhooks.ofSpace(connection, StoreRows.ownSpace(connection, space, caller)).stream()
+        return Webhooks.ofSpace(connection, Roles.managedSpace(connection, space, caller)).stream()
                 .filter(webhook -> webhook.folder().equals(Bucket.path(space, bucket))).toList();
     }
 }

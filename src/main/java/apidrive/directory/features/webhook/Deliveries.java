@@ -9,6 +9,7 @@ import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import com.google.common.collect.Comparators;
 
 /**
  * Passes the messages of webhooks to their receivers, in order and at least once: the cursor moves only after a
@@ -56,7 +57,7 @@ public final class Deliveries {
 
     /** Returns the webhooks that may have something to send now. */
     public List<UUID> due(Instant now) {
-        return database.inSnapshot(connection -> Sql.rows(connection, DUE, row -> row.getObject(1, UUID.class), now));
+        return database.inSnapshot(connection -> Sql.rows(connection, DUE, Sql::uuid, now));
     }
 
     /**
@@ -100,7 +101,6 @@ public final class Deliveries {
     }
 
     private static Duration pause(int earlierFailures) {
-        Duration doubled = FIRST_PAUSE.multipliedBy(1L << Math.min(earlierFailures, MAX_DOUBLINGS));
-        return doubled.compareTo(MAX_PAUSE) < 0 ? doubled : MAX_PAUSE;
+        return Comparators.min(FIRST_PAUSE.multipliedBy(1L << Math.min(earlierFailures, MAX_DOUBLINGS)), MAX_PAUSE);
     }
 }

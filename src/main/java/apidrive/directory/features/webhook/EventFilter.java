@@ -67,13 +67,12 @@ public record EventFilter(String id, List<Kind> kinds, String prefix, String suf
         if (filters.size() > MAX_FILTERS) {
             throw MALFORMED.because("a webhook has at most " + MAX_FILTERS + " filters");
         }
-        Document all = new Document().with("Filters", filters.stream().map(EventFilter::document).toList());
-        return new String(Format.JSON.write(all), UTF_8);
+        return Format.toJson(new Document().with("Filters", filters.stream().map(EventFilter::document).toList()));
     }
 
     /** Reads {@link #json}. */
     static List<EventFilter> parse(String json) {
-        return list(Format.JSON.readDocument(json.getBytes(UTF_8)), "Filters", Document.class)
+        return list(Format.parseJson(json), "Filters", Document.class)
                 .map(one -> new EventFilter(one.text("Id").orElseThrow(),
                         list(one, "Events", String.class).map(Kind::parse).toList(),
                         one.text("Prefix").orElseThrow(), one.text("Suffix").orElseThrow())).toList();

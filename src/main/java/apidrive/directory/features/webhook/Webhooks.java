@@ -21,7 +21,7 @@ import apidrive.directory.base.origin.OriginKind;
 import apidrive.directory.base.origin.Origins;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
-import apidrive.directory.features.store.StoreRows;
+import apidrive.directory.base.right.Roles;
 import apidrive.directory.files.change.Action;
 import apidrive.directory.files.change.Directory;
 import apidrive.directory.files.log.Fold;
@@ -158,7 +158,7 @@ public final class Webhooks {
     }
 
     private static int space(Connection connection, String name, Caller caller) throws SQLException {
-        return StoreRows.ownSpace(connection, name, caller.requireSignIn());
+        return Roles.managedSpace(connection, name, caller.requireSignIn());
     }
 
     /** Names only the host, because the rest of a URL may be a secret. */

@@ -97,7 +97,7 @@ public final class InlineUsageJob implements SleepingJob {
 
     /** Counts a new content of this size in bytes; returns false, and counts nothing, if there is no room for it. */
     public boolean tryAdd(int size) {
-        long room = size + ROW_BYTES;
+        long room = (long) size + ROW_BYTES;
         long fitsUpTo = Math.min(maxBytes, freeBytes) - room;
         return disk.mayGrow() && bytes.getAndUpdate(used -> used <= fitsUpTo ? used + room : used) <= fitsUpTo;
     }

@@ -49,7 +49,7 @@ record HistoryRemoval(Duration restoreWindow) {
     /** Deletes a batch of the versions whose time has ended. */
     void deleteExpired(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
         release(connection, turn.space(), Sql.rows(connection, DELETE_EXPIRED,
-                row -> row.getObject(1, UUID.class), turn.space(), now, turn.space(), BATCH), now);
+                Sql::uuid, turn.space(), now, turn.space(), BATCH), now);
     }
 
     /** Deletes versions before their time. A file in the trash keeps its other versions, and goes with its last. */

@@ -48,6 +48,6 @@ public final class TrashGroups {
 
     private static Optional<UUID> last(Connection connection, int space, String client, Instant now)
             throws SQLException {
-        return Sql.first(connection, LAST, row -> row.getObject(1, UUID.class), client, space, now.minus(MAX_PAUSE));
+        return Sql.first(connection, LAST, Sql::uuid, client, space, now.minus(MAX_PAUSE));
     }
 }

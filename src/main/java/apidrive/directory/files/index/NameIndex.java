@@ -14,6 +14,7 @@ import java.util.UUID;
 import apidrive.common.sql.Sql;
 import apidrive.directory.files.index.words.Spelling;
 import apidrive.directory.files.index.words.Tokenizer;
+import com.google.common.collect.Lists;
 
 /** Keeps the table {@code search_name} equal to the entries. */
 public final class NameIndex {
@@ -63,9 +64,7 @@ public final class NameIndex {
      * transaction must hold the lock of the space's fold.
      */
     public static void update(Connection connection, int space, List<Long> entries) throws SQLException {
-        List<Long> distinct = entries.stream().distinct().toList();
-        for (int from = 0; from < distinct.size(); from += BATCH) {
-            List<Long> batch = distinct.subList(from, Math.min(from + BATCH, distinct.size()));
+        for (List<Long> batch : Lists.partition(entries.stream().distinct().toList(), BATCH)) {
             Array ids = connection.createArrayOf("bigint", batch.toArray());
             List<Row> rows = Sql.rows(connection, LOAD, NameIndex::row, ids, space, space);
             save(connection, space, rows);

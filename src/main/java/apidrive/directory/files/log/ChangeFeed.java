@@ -5,7 +5,6 @@ import static apidrive.common.problem.Problem.CURSOR_OF_OTHER_FILES;
 import static apidrive.common.problem.Problem.CURSOR_TOO_OLD;
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.MALFORMED;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -145,7 +144,7 @@ public final class ChangeFeed {
     }
 
     private static String hash(String text) {
-        return abbreviate(Digest.of(text.getBytes(UTF_8)));
+        return abbreviate(Digest.ofText(text));
     }
 
     private static String abbreviate(Digest digest) {

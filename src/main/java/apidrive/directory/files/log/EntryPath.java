@@ -21,15 +21,12 @@ import apidrive.directory.files.lookup.PathLookup.Found;
  */
 public record EntryPath(int space, FilePath path, List<Long> entries) {
     private static final String FIND = """
-            SELECT start, found.*
-              FROM unnest(?::bigint[]) AS given (start), LATERAL (
-                   WITH RECURSIVE up (parent, keys, entries) AS (
-                       SELECT start, ARRAY[]::text[] COLLATE "C", ARRAY[]::bigint[]
-                        UNION ALL
-                       SELECT above.parent, above.key || keys, up.parent || entries
-                         FROM up, LATERAL (SELECT parent, key FROM directory.entry
-                                            WHERE space = ? AND entry = up.parent LIMIT 1) AS above)
-                   SELECT keys[2:], entries FROM up WHERE parent IS NULL AND keys[1] = '/') AS found""";
+            SELECT start, ARRAY(SELECT (SELECT key FROM directory.entry WHERE space = given.space AND entry = id)
+                                  FROM unnest(entries[2:]) WITH ORDINALITY AS along (id, place) ORDER BY place),
+                   entries
+              FROM unnest(?::bigint[]) AS wanted (start), (SELECT ?::integer) AS given (space),
+                   directory.locate(space, start)
+             WHERE is_live""";
 
     public static EntryPath of(Found found) {
         return new EntryPath(found.space(), found.path(), found.entries());

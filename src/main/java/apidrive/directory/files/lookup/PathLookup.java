@@ -1,7 +1,6 @@
 package apidrive.directory.files.lookup;
 
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -112,7 +111,7 @@ public final class PathLookup {
 
     /** The argument of {@code directory.find_paths}. */
     public static String json(List<Request> requests) {
-        return new String(Format.JSON.write(requests.stream().map(Request::document).toList()), UTF_8);
+        return Format.toJson(requests.stream().map(Request::document).toList());
     }
 
     /** Reads {@link #COLUMNS}. Runs a statement for a token without an account, and for others in an open bucket. */

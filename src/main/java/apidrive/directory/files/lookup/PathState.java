@@ -31,7 +31,8 @@ public record PathState(Found found, Optional<Bucket> bucket, boolean hasLocks, 
                   JOIN (SELECT (current_content).*) AS content USING (space, content)) AS current ON true"""
             .formatted(FileRows.COLUMNS, S3Columns.COLUMNS);
     /** The columns of {@link #FROM} that {@link #read} reads. */
-    public static final String COLUMNS = PathLookup.COLUMNS + ", number, has_locks, versioning, has_lifecycle, current.*";
+    public static final String COLUMNS =
+            PathLookup.COLUMNS + ", number, has_locks, versioning, has_lifecycle, current.*";
 
     private static final String FIND = "SELECT %s FROM %s ORDER BY number".formatted(COLUMNS, FROM);
 

@@ -116,9 +116,12 @@ public final class Rewinds {
      */
     public Rewind start(FilePath folder, Instant moment, Caller caller) {
         Instant now = directory.now();
-        read(folder, moment, caller, past -> compare(past, folder, caller));  // checks the rights and the path
-        directory.room().requireNotFull();
-        if (read(folder, moment, caller, past -> needsParent(compare(past, folder, caller), folder))) {
+        boolean needsParent = read(folder, moment, caller, past -> {
+            Comparison comparison = compare(past, folder, caller);  // first, because it checks the rights and the path
+            directory.room().requireNotFull();
+            return needsParent(comparison, folder);
+        });
+        if (needsParent) {
             directory.createFolder(folder.parent(), caller);
         }
         Rewind rewind = database.inTransactionByIndex(connection -> TimeLimit.extend(connection, MAX_COMPARISON,

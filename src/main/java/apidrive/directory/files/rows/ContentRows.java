@@ -37,7 +37,8 @@ public final class ContentRows {
     }
 
     /** Throws BUSY if a pin is already in use: among a billion random pins, two may collide. */
-    public static void insert(Connection connection, int space, List<NewContent> contents, Instant now) throws SQLException {
+    public static void insert(Connection connection, int space, List<NewContent> contents, Instant now)
+            throws SQLException {
         if (contents.isEmpty()) {
             return;
         }

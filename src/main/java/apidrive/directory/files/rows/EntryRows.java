@@ -97,7 +97,8 @@ public final class EntryRows {
     }
 
     /** Fails if a key exists already. */
-    public static void insert(Connection connection, int space, List<NewEntry> entries, Instant now) throws SQLException {
+    public static void insert(Connection connection, int space, List<NewEntry> entries, Instant now)
+            throws SQLException {
         if (entries.isEmpty()) {
             return;
         }
@@ -120,10 +121,12 @@ public final class EntryRows {
 
     /** Waits for other changes of an entry, but lets them add to a folder. Throws FILE_NOT_FOUND if it is gone. */
     public static void lockForAnnotation(Connection connection, PathLookup.Found entry) throws SQLException {
-        Sql.first(connection, LOCK_FOR_ANNOTATION, row -> true, entry.space(), entry.last())
-                .orElseThrow(() -> PathLookup.notFound(entry.path()));
+        if (Sql.first(connection, LOCK_FOR_ANNOTATION, row -> true, entry.space(), entry.last()).isEmpty()) {
+            throw PathLookup.notFound(entry.path());
+        }
     }
 
+    /** Makes these versions the current ones of their files. */
     public static void setVersions(Connection connection, int space, List<Replacement> files, Instant now)
             throws SQLException {
         if (!files.isEmpty()) {

@@ -2,7 +2,6 @@ package apidrive.directory.files.rows;
 
 import static apidrive.common.problem.Problem.BUSY;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -31,7 +30,6 @@ import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
-import apidrive.directory.features.store.PieceSets;
 import apidrive.directory.files.version.FileStat;
 import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.files.version.ObjectLock;
@@ -115,6 +113,15 @@ public final class FileRows {
              WHERE (SELECT max(number) FROM directory.part WHERE space = ? AND content = id) > 10""";
 
     private static final Duration RETRY = Duration.ofSeconds(1);
+    /** A backup from before the deletion may need chunks that another space is about to replace by pieces. */
+    private static final String RETIRE_PIECES = """
+            WITH given AS (SELECT ?::integer AS space, ?::uuid[] AS contents, ?::timestamptz AS due_at),
+            postponed AS (
+                UPDATE directory.piece_set AS other SET release_at = given.due_at FROM given
+                 WHERE content = ANY (contents) AND other.space <> given.space AND state = 'active'
+                   AND COALESCE(release_at, 'infinity') < given.due_at)
+            UPDATE directory.piece_set AS own SET state = 'retired', due_at = given.due_at FROM given
+             WHERE content = ANY (contents) AND own.space = given.space AND state <> 'retired'""";
 
     private FileRows() {
     }
@@ -168,6 +175,7 @@ public final class FileRows {
                 Optional.ofNullable(row.getBytes("inline")).map(InlineBytes::new)));
     }
 
+    /** Returns one version of a file, which has this name; empty if there is none. */
     public static Optional<FileVersion> find(Connection connection, int space, long entry, int version,
             String name) throws SQLException {
         return Sql.first(connection, VERSION, row -> version(row, name), space, entry, version);
@@ -190,18 +198,12 @@ public final class FileRows {
             return Map.of();
         }
         Map<String, String> metadata = new HashMap<>();
-        Format.JSON.readDocument(json.getBytes(StandardCharsets.UTF_8)).members()
-                .forEach((key, value) -> metadata.put(key, value.toString()));
+        Format.parseJson(json).members().forEach((key, value) -> metadata.put(key, value.toString()));
         return metadata;
     }
 
     public static String json(Map<String, String> metadata) {
-        if (metadata.isEmpty()) {
-            return "{}";
-        }
-        Document document = new Document();
-        metadata.forEach(document::with);
-        return new String(Format.JSON.write(document), StandardCharsets.UTF_8);
+        return metadata.isEmpty() ? "{}" : Format.toJson(Document.of(metadata));
     }
 
     /** Deletes the oldest versions of a public file that exceed the space's limit. */
@@ -251,7 +253,10 @@ public final class FileRows {
             // checks again.
             pins.addAll(deleteContents(connection, space, all, released));
         }
-        PieceSets.retire(connection, space, pins.stream().map(PendingReleases.Deleted::pin).toList(), releaseAt);
+        if (!pins.isEmpty()) {
+            Sql.run(connection, RETIRE_PIECES, space,
+                    Sql.array(connection, "uuid", pins, PendingReleases.Deleted::pin), releaseAt);
+        }
         PendingReleases.addUnlessShared(connection, pins, releaseAt);
     }
 

@@ -67,14 +67,16 @@ public final class VersionRows {
     private VersionRows() {
     }
 
-    public static void insert(Connection connection, int space, List<NewVersion> rows, Instant now) throws SQLException {
+    public static void insert(Connection connection, int space, List<NewVersion> rows, Instant now)
+            throws SQLException {
         if (!rows.isEmpty()) {
             Sql.run(connection, INSERT, given(connection, space, rows, now).toArray());
         }
     }
 
     /** Replaces current versions by ones with the same numbers and the same bytes. */
-    public static void rewrite(Connection connection, int space, List<NewVersion> rows, Instant now) throws SQLException {
+    public static void rewrite(Connection connection, int space, List<NewVersion> rows, Instant now)
+            throws SQLException {
         if (!rows.isEmpty()) {
             Array files = Sql.array(connection, "bigint", rows, NewVersion::entry);
             Sql.run(connection, REWRITE,
@@ -88,13 +90,13 @@ public final class VersionRows {
             return List.of();
         }
         Array files = Sql.array(connection, "bigint", versions, Numbered::entry);
-        return Sql.rows(connection, DELETE, row -> row.getObject(1, UUID.class), files,
+        return Sql.rows(connection, DELETE, Sql::uuid, files,
                 Sql.array(connection, "integer", versions, Numbered::number), files, space);
     }
 
     /** Deletes all versions of these files; returns the content of each, for {@link FileRows#release}. */
     public static List<UUID> deleteAll(Connection connection, int space, List<Long> files) throws SQLException {
-        return files.isEmpty() ? List.of() : Sql.rows(connection, DELETE_ALL, row -> row.getObject(1, UUID.class),
+        return files.isEmpty() ? List.of() : Sql.rows(connection, DELETE_ALL, Sql::uuid,
                 space, connection.createArrayOf("bigint", files.toArray()));
     }
 

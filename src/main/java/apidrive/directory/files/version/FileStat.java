@@ -44,6 +44,7 @@ public record FileStat(Optional<Instant> modifiedAt, Optional<Boolean> isExecuta
         return new FileStat(modifiedAt.or(other::modifiedAt), isExecutable.or(other::isExecutable));
     }
 
+    /** Reads seconds since 1970, to the nanosecond. */
     public static Instant ofSeconds(BigDecimal seconds) {
         return Instant.ofEpochSecond(seconds.longValue(),
                 seconds.remainder(BigDecimal.ONE).movePointRight(NANO_DIGITS).longValue());

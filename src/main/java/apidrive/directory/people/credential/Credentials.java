@@ -18,6 +18,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.DirectoryRoom;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.directory.base.identity.AccessCheck;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.identity.RecentSignIn;
@@ -32,16 +33,6 @@ import apidrive.directory.base.secret.TokenText;
  * {@link AccessKeys} also stores encrypted secrets. Thread-safe.
  */
 public final class Credentials {
-    /**
-     * The condition that the row {@code credential} has not expired. A token or link of the drive administers only
-     * while the account that created it does.
-     */
-    public static final String IS_IN_FORCE = """
-            (credential.ends_at IS NULL OR credential.ends_at > now())
-            AND (credential.account IS NOT NULL OR NOT credential.administers OR (
-                 SELECT (maker.is_administrator AND NOT maker.is_disabled) IS TRUE
-                   FROM directory.origin LEFT JOIN directory.account AS maker USING (account)
-                  WHERE token = credential.id AND origin.account IS NOT NULL) IS NOT FALSE)""";
     private static final int MAX_PER_ACCOUNT = 200;
     private static final String INSERT = """
             INSERT INTO directory.credential (id, account, kind, name, hash, administers, ends_at,
@@ -57,7 +48,7 @@ public final class Credentials {
                    is_device, %s
               FROM directory.credential LEFT JOIN directory.account USING (account)
              WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND %s
-            """.formatted(LastUse.COLUMN, IS_IN_FORCE);
+            """.formatted(LastUse.COLUMN, AccessCheck.IS_IN_FORCE);
     static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? AND kind <> 'link' ORDER BY 6, id";
     private static final String OF_NODE = SELECT + "AND account IS NULL ORDER BY 6, id";
@@ -68,8 +59,6 @@ public final class Credentials {
     private static final String DELETE = "DELETE FROM directory.credential WHERE id = ?";
     private static final String DELETE_ENDED =
             "DELETE FROM directory.credential WHERE ends_at <= (SELECT directory.guarded(now()))";
-    private static final String LOCK_ACCOUNT =
-            "SELECT FROM directory.account WHERE account = ?::uuid FOR NO KEY UPDATE";
     private static final String LOCK_ACCOUNT_OF_SESSION = """
             SELECT FROM directory.account WHERE account = (SELECT account FROM directory.session WHERE id = ?)
                FOR NO KEY UPDATE""";
@@ -191,11 +180,6 @@ public final class Credentials {
 
     void deleteExpired() {
         database.update(DELETE_ENDED);
-    }
-
-    /** Locks the row of the actor's account, if it has one, until the transaction ends. */
-    public static void lockAccount(Connection connection, Audit.Actor actor) throws SQLException {
-        Sql.run(connection, LOCK_ACCOUNT, actor.account().orElse(null));
     }
 
     /**

@@ -179,8 +179,8 @@ public final class Sessions {
      * Throws FORBIDDEN if the account must sign in through an identity provider, and for a program whose account must
      * first set up a second factor.
      */
-    public static Optional<Opened> open(Connection connection, String name, UUID account, UUID credential, Device device)
-            throws SQLException {
+    public static Optional<Opened> open(Connection connection, String name, UUID account, UUID credential,
+            Device device) throws SQLException {
         Sql.run(connection, credential == null ? LOCK_ACCOUNT : LOCK_PASSWORD, account);
         if (Sql.first(connection, NEEDS_PROVIDER, row -> row.getBoolean(1), account).orElse(false)) {
             throw FORBIDDEN.because("sign in with single sign-on; this drive accepts no other way for your account");
@@ -189,8 +189,8 @@ public final class Sessions {
     }
 
     /** Opens a session for which the identity provider of this kind vouches; empty if the account is disabled. */
-    public static Optional<Opened> openByProvider(Connection connection, Account account, String provider, Device device)
-            throws SQLException {
+    public static Optional<Opened> openByProvider(Connection connection, Account account, String provider,
+            Device device) throws SQLException {
         Sql.first(connection, LOCK_ACCOUNT, row -> true, account.id());
         Optional<Opened> opened = insert(connection, account.name(), account.id(), null, device);
         if (opened.isPresent()) {

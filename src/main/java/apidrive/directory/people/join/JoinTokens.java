@@ -84,7 +84,7 @@ public final class JoinTokens {
             Origins.record(connection, target, actor);
             Audit.recordSuccess(connection, actor, "create-join-token",
                     key.id() + (isForStorage ? " for a storage node" : " for a full node"));
-            UUID id = Sql.first(connection, DIRECTORY, row -> row.getObject(1, UUID.class)).orElseThrow();
+            UUID id = Sql.first(connection, DIRECTORY, Sql::uuid).orElseThrow();
             return new Created(new JoinToken(url, id, new SharedKey(key.encoded())), endsAt);
         });
     }

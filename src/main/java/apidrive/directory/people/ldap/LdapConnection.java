@@ -75,6 +75,7 @@ final class LdapConnection implements AutoCloseable {
      *
      * @param timeout for each answer of the server
      */
+    @SuppressWarnings("JdkObsolete")  // JNDI needs a Hashtable
     static LdapConnection open(LdapAddress address, Duration timeout, String dn, String password) throws Refused {
         if (password.length() > MAX_PASSWORD || BLANK.matcher(password).matches() || password.contains("\0")) {
             throw new Refused("the password is empty or too long");
@@ -144,6 +145,7 @@ final class LdapConnection implements AutoCloseable {
     }
 
     /** Returns the number of entries. */
+    @SuppressWarnings("BanJNDI")  // the search returns no Java objects
     private int read(Query query, int scope, Consumer<LdapEntry> receiver) throws NamingException {
         SearchControls controls = new SearchControls();
         controls.setSearchScope(scope);

@@ -20,6 +20,7 @@ import apidrive.directory.base.identity.Account;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.origin.OriginKind;
 import apidrive.directory.base.origin.Origins;
+import apidrive.directory.people.account.Accounts;
 import apidrive.directory.people.account.LdapAccounts;
 import apidrive.directory.people.signin.ExternalSignIn;
 
@@ -100,7 +101,7 @@ public final class ProviderLinks {
 
     private static UUID takeOver(Connection connection, ProviderRow provider, String name, Audit.Actor actor)
             throws SQLException {
-        Account account = ExternalSignIn.lock(connection, name);
+        Account account = Accounts.lock(connection, name);
         if (account.isGroup()) {
             throw MALFORMED.because("a person cannot be linked to a group");
         }
@@ -136,7 +137,7 @@ public final class ProviderLinks {
                 Sql.run(connection, DELETE, kind.text(), provider.issuer(), subject);
                 return;
             }
-            UUID account = ExternalSignIn.lock(connection, link.account().get()).id();
+            UUID account = Accounts.lock(connection, link.account().get()).id();
             if (actor.account().equals(Optional.of(account))) {
                 provider.requireOtherWayFor(connection, actor, "unlinking your own account");
             }

@@ -1,7 +1,5 @@
 package apidrive.directory.people.provider;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -64,11 +62,12 @@ public final class Providers {
                 old.get().requireOtherWaysOpen(connection, "another required group");
             }
             Sql.run(connection, SAVE, provider.kind().text(), provider.name(), provider.issuer(),
-                    json(provider.settings()), provider.secret().map(masterKey::encrypt).orElse(null),
+                    Format.toJson(provider.settings()), provider.secret().map(masterKey::encrypt).orElse(null),
                     groups.required().orElse(null), groups.administrators().orElse(null), groups.createsGroups(),
                     groups.prefix(), provider.server());
             ProviderRow.lock(connection, provider.kind()).recordChange(connection, actor, "set-provider",
-                    provider.issuer() + " " + json(groups.addTo(new Document())) + " " + json(provider.settings()));
+                    provider.issuer() + " " + Format.toJson(groups.addTo(new Document())) + " "
+                            + Format.toJson(provider.settings()));
         });
     }
 
@@ -99,13 +98,9 @@ public final class Providers {
         });
     }
 
-    private static String json(Document document) {
-        return new String(Format.JSON.write(document), UTF_8);
-    }
-
     private Provider provider(ResultSet row) throws SQLException {
         return new Provider(ProviderKind.parse(row.getString("kind")), row.getString("name"), row.getString("issuer"),
-                Format.JSON.readDocument(row.getString("settings").getBytes(UTF_8)),
+                Format.parseJson(row.getString("settings")),
                 Optional.ofNullable(row.getString("secret")).flatMap(masterKey::decrypt), ProviderRow.groups(row));
     }
 }

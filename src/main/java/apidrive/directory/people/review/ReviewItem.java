@@ -1,7 +1,5 @@
 package apidrive.directory.people.review;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -77,7 +75,8 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
      * When and how a grant was made or changed.
      *
      * @param actor          name of the account, token or link
-     * @param credentialKind a {@link apidrive.directory.people.credential.Credential.Kind}, password, provider, or none
+     * @param credentialKind a {@link apidrive.directory.people.credential.Credential.Kind}, password, provider, or
+     * none
      * @param client         the client's address; empty for a job
      */
     public record Creation(Instant at, String actor, String credentialKind, String credentialName,
@@ -91,6 +90,6 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
         return new ReviewItem(row.getLong("number"), OriginKind.parse(row.getString("kind")),
                 row.getObject("target", UUID.class), Optional.ofNullable(row.getString("name")),
                 Optional.ofNullable(row.getString("space_name")),
-                Format.JSON.readDocument(row.getString("details").getBytes(UTF_8)), creation);
+                Format.parseJson(row.getString("details")), creation);
     }
 }

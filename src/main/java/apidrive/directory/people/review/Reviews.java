@@ -123,7 +123,7 @@ public final class Reviews {
     }
 
     private UUID person(String name) {
-        return database.first(PERSON, row -> row.getObject(1, UUID.class), name, name, name)
+        return database.first(PERSON, Sql::uuid, name, name, name)
                 .orElseThrow(() -> NOT_FOUND.because("there is no account '" + name + "'"));
     }
 }

@@ -17,7 +17,6 @@ import apidrive.directory.base.origin.Origins;
 import apidrive.directory.people.account.AccountNames;
 import apidrive.directory.people.account.Accounts;
 import apidrive.directory.people.account.FactorRequirement;
-import apidrive.directory.people.credential.Credentials;
 import apidrive.directory.people.credential.Sessions;
 
 /**
@@ -41,16 +40,6 @@ public final class ExternalSignIn {
     private static final String MARK_EMAIL = "UPDATE directory.account SET provider_email = email WHERE account = ?";
 
     private ExternalSignIn() {
-    }
-
-    /** Returns an account, and locks its row until the transaction ends. Throws NOT_FOUND. */
-    public static Account lock(Connection connection, String name) throws SQLException {
-        return Accounts.lock(connection, name);
-    }
-
-    /** Keeps a session from being ended before the transaction commits. Throws UNAUTHENTICATED if it has ended. */
-    public static void lockSession(Connection connection, UUID session) throws SQLException {
-        Credentials.lockSession(connection, session);
     }
 
     /**

@@ -7,9 +7,6 @@ import apidrive.directory.base.identity.Account;
 /** Verifies passwords that another server has, such as an LDAP server. Thread-safe. */
 @FunctionalInterface
 public interface PasswordSource {
-    /** Knows no password. */
-    PasswordSource NONE = (name, password, client) -> Optional.empty();
-
     /**
      * Returns the account of the person, which it may create or update first; empty if the name or the password is
      * wrong. The caller holds no database connection, limits the guesses, and asks for the second factor.

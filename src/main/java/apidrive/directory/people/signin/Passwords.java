@@ -150,10 +150,13 @@ public final class Passwords {
     }
 
     private void requireRecent(Identity identity, Predicate<Sessions.Kind> isAllowed) {
-        new Sessions(database).findAny(identity.requireSession())
+        boolean isRecent = new Sessions(database).findAny(identity.requireSession())
                 .filter(session -> isAllowed.test(session.device().kind()))
                 .filter(session -> session.createdAt().plus(Sessions.RECENT_SIGN_IN).isAfter(clock.instant()))
-                .orElseThrow(() -> FORBIDDEN.because("send the current password, or sign in again first"));
+                .isPresent();
+        if (!isRecent) {
+            throw FORBIDDEN.because("send the current password, or sign in again first");
+        }
     }
 
     private void replace(Identity identity, String password, Optional<UUID> keptSession, String client) {
@@ -215,7 +218,7 @@ public final class Passwords {
 
     private static UUID insert(Connection connection, Account account, String hash) throws SQLException {
         LdapAccounts.refuse(connection, account);
-        return Sql.first(connection, INSERT, row -> row.getObject(1, UUID.class), account.id(), hash).orElseThrow();
+        return Sql.first(connection, INSERT, Sql::uuid, account.id(), hash).orElseThrow();
     }
 
     private static void requireStrong(String password, String... names) {

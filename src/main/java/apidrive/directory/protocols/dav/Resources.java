@@ -1,7 +1,6 @@
 package apidrive.directory.protocols.dav;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -151,7 +150,7 @@ public final class Resources {
             return page.read(connection, CHILDREN, row -> {
                 FilePath path = folder.child(row.getString(1));
                 boolean isLocked = !locked.isEmpty()
-                        && locked.contains(Digest.of(path.key().getBytes(StandardCharsets.UTF_8)));
+                        && locked.contains(Digest.ofText(path.key()));
                 return child(row, path, found.inherited(),
                         isLocked ? LockRows.covering(connection, found.space(), path) : above, listed.isCurrent());
             }, found.space(), found.last(), after, page.wanted(), subjects);

@@ -1,7 +1,6 @@
 package apidrive.directory.protocols.legacy;
 
 import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -189,11 +188,11 @@ public final class Catalog {
                     olderVersions(id, file.orElseThrow(), last.map(FileVersion::number).orElse(0), start));
         };
         Map<String, Long> pieces = new HashMap<>();
-        Format.JSON.readDocument(row.getString("pieces").getBytes(UTF_8)).members()
+        Format.parseJson(row.getString("pieces")).members()
                 .forEach((store, count) -> pieces.put(store, ((Number) count).longValue()));
         return new EntryDetails(id, path, Instants.instant(row, "created_at"),
                 List.of((String[]) row.getArray("tags").getArray()),
-                Format.JSON.readDocument(row.getString("attributes").getBytes(UTF_8)),
+                Format.parseJson(row.getString("attributes")),
                 List.of((String[]) row.getArray("shared_with").getArray()), pieces, file, older);
     }
 }

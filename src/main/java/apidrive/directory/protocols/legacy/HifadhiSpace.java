@@ -231,7 +231,7 @@ public final class HifadhiSpace {
 
     private boolean deleteShare(Caller caller, String query, Object... values) {
         Optional<UUID> id = database.inTransactionByIndex(connection ->
-                Sql.first(connection, query, row -> row.getObject(1, UUID.class), values));
+                Sql.first(connection, query, Sql::uuid, values));
         id.ifPresent(share -> shares.delete(share, caller));
         return id.isPresent();
     }

@@ -59,7 +59,7 @@ public final class MultipartCleanupJob implements Job {
     }
 
     private void deleteOne(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
-        Optional<UUID> due = Sql.first(connection, DUE, row -> row.getObject(1, UUID.class), now, turn.space());
+        Optional<UUID> due = Sql.first(connection, DUE, Sql::uuid, now, turn.space());
         if (due.isPresent()) {
             MultipartRows.delete(connection, turn.space(), due.get(), now.plus(restoreWindow));
         }

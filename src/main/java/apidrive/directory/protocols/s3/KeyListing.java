@@ -12,7 +12,6 @@ import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Right;
-import apidrive.directory.files.listing.Entry;
 import apidrive.directory.files.lookup.Bucket;
 
 /** Lists the objects of S3 buckets, and their versions. Methods throw BUCKET_NOT_FOUND. Thread-safe. */

@@ -16,7 +16,6 @@ import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
-import apidrive.directory.files.listing.Entry;
 import apidrive.directory.files.lookup.Bucket;
 import apidrive.directory.files.rows.EntryRows;
 

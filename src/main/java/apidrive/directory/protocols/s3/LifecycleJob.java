@@ -87,7 +87,7 @@ public final class LifecycleJob implements Job {
         long start = System.nanoTime();
         if (round.isEmpty()) {
             round.addAll(database.inTransactionByIndex(connection ->
-                    Sql.rows(connection, TURNS, row -> row.getObject(1, UUID.class), now, now, now)));
+                    Sql.rows(connection, TURNS, Sql::uuid, now, now, now)));
         }
         if (round.isEmpty()) {
             return IDLE;

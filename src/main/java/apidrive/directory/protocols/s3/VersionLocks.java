@@ -90,8 +90,8 @@ public final class VersionLocks {
     }
 
     /** Checks the lock that a client asks for when it writes an object. Throws like {@link #setRetention}. */
-    public static void requireAllowed(Connection connection, Bucket bucket, ObjectKey key, Caller caller, ObjectLock lock,
-            Instant now) throws SQLException {
+    public static void requireAllowed(Connection connection, Bucket bucket, ObjectKey key, Caller caller,
+            ObjectLock lock, Instant now) throws SQLException {
         if (!lock.equals(ObjectLock.NONE)) {
             requireObjectLock(connection, bucket);
             LockRights.requireOwner(connection, key.space(), caller);

@@ -19,9 +19,6 @@ public interface DirectoryGroup {
     /** Never waits. Empty if the directory is not embedded, has had only one full node, or is yet to be read. */
     Optional<View> view();
 
-    /** Returns why this node's own server last failed to start, clone or stream; empty while it works. */
-    Optional<String> localProblem();
-
     /** Replaces the roster if it is still {@code expected}. Returns false if not, or if the outcome is unknown. */
     boolean compareAndSet(Roster expected, Roster next);
 }

@@ -1,9 +1,6 @@
 package apidrive.api.pages.proxy;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
+import apidrive.testing.Ports;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
@@ -30,14 +28,7 @@ public final class FaultProxy implements AutoCloseable {
 
     public FaultProxy(URI node) {
         this.node = node;
-        try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        server.setExecutor(threads);
-        server.createContext("/", this::handle);
-        server.start();
+        server = Ports.serve(this::handle, threads);
     }
 
     public URI uri(String path) {
@@ -55,7 +46,8 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /** Sends the request to the node, and returns its answer without passing it on. */
-    public HttpResponse<byte[]> forward(HttpExchange exchange, byte[] body) throws IOException, InterruptedException {
+    public HttpResponse<byte[]> forward(HttpExchange exchange, byte[] body)
+            throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(node.resolve(exchange.getRequestURI()))
                 .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
         for (String name : List.of("Accept", "Apidrive-Key", "Content-Type", "Cookie", "If-Match", "If-None-Match",

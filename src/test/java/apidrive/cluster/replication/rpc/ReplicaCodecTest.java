@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import apidrive.chunk.BlockList;
 import apidrive.chunk.Summary;
 import apidrive.cluster.membership.member.NodeKey;
+import apidrive.cluster.release.DirectorySigner;
 import apidrive.cluster.release.SignedBlockList;
 import apidrive.cluster.replication.Buffers;
 import apidrive.cluster.replication.replica.HintAck;
@@ -37,7 +38,6 @@ import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
-import apidrive.directory.base.connection.DirectoryIdentity;
 import org.junit.jupiter.api.Test;
 
 class ReplicaCodecTest {
@@ -73,7 +73,7 @@ class ReplicaCodecTest {
                 new LeaseInfo(ids.get(1), 8, Duration.ZERO));
         List<HintAck> made = List.of(new HintAck(ids.get(1), new NodeId(uuid())));
         List<BlockList.Entry> blocks = List.of(new BlockList.Entry(ids.get(0), Long.MAX_VALUE, true),
-                SignedBlockList.sign(new DirectoryIdentity(NodeKey.generate(new SecureRandom()), 3),
+                SignedBlockList.sign(new DirectorySigner(NodeKey.generate(new SecureRandom()), 3),
                         new BlockList.Entry(ids.get(1), 0, false)));
         List<IdPrefix> prefixes = List.of(IdPrefix.ALL, new IdPrefix(48, (1L << 48) - 1), new IdPrefix(10, 512));
         List<Summary> summaries = List.of(new Summary(new IdPrefix(BITS, 3), 2, 7, -5),

@@ -39,7 +39,6 @@ import apidrive.directory.people.credential.Sessions;
 import apidrive.directory.people.factor.SecondFactors;
 import apidrive.directory.people.review.Reviews;
 import apidrive.directory.people.signin.ExternalSignIn;
-import apidrive.directory.people.signin.PasswordSource;
 import apidrive.directory.people.signin.Passwords;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
@@ -62,7 +61,8 @@ class ProviderAccountsTest {
     private final Providers providers = new Providers(runner, new MasterKey(new byte[32]));
     private final ProviderAccounts people = new ProviderAccounts(runner);
     private final ProviderLinks links = new ProviderLinks(runner);
-    private final Passwords passwords = new Passwords(runner, Instant::now, PasswordSource.NONE,
+    private final Passwords passwords = new Passwords(runner, Instant::now,
+            (name, password, client) -> Optional.empty(),
             new SecondFactors(runner, new MasterKey(new byte[32]), Instant::now),
             new PasswordThrottle(runner, Instant::now));
     private Audit.Actor root;
