@@ -44,6 +44,6 @@ export async function consentForm(session, query) {
         request.scopes.flatMap((scope) => SCOPES[scope]).map((text) => el('li', {}, text))),
       el('p', {}, 'The app was registered by ', el('b', {}, request.owner), ' and runs at ', el('b', {}, place),
         '. Allow it only if you trust both.'),
-    ], [submit('Cancel', ''), allow], (values, pressed) => answer(pressed === allow)),
+    ], [submit('Cancel', ''), allow], (_, pressed) => answer(pressed === allow)),
     el('p', { class: 'note' }, 'You can revoke its access at any time, under “Apps and keys” in your account.'));
 }

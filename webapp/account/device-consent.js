@@ -7,10 +7,22 @@ import { pageCard } from '../shared/parts.js';
 import { requireRecentSignIn } from '../shared/session.js';
 
 const KINDS = {
-  connect: { check: 'account/devices/check', allow: 'account/devices', where: 'app', verb: 'Connect',
-    title: 'Connect this device?', text: 'It can then open, change, delete and share your files, as you can.' },
-  program: { check: 'sign-on/program/check', allow: 'sign-on/program/allow', where: 'terminal', verb: 'Allow',
-    title: 'Sign in on the command line?', text: 'It can then do all that you can, and create tokens and keys.' },
+  connect: {
+    check: 'account/devices/check',
+    allow: 'account/devices',
+    where: 'app',
+    verb: 'Connect',
+    title: 'Connect this device?',
+    text: 'It can then open, change, delete and share your files, as you can.',
+  },
+  program: {
+    check: 'sign-on/program/check',
+    allow: 'sign-on/program/allow',
+    where: 'terminal',
+    verb: 'Allow',
+    title: 'Sign in on the command line?',
+    text: 'It can then do all that you can, and create tokens and keys.',
+  },
 };
 
 /** Builds the consent form. `request` is the signed request that the app got from the server. */
@@ -26,7 +38,7 @@ export async function deviceConsent(session, kind, request) {
     return outcome('This link has ended', `It was used already, or it is too old. Start again in the ${where}.`);
   }
   const cancel = submit('Cancel', '');
-  const decide = async (values, pressed) => {
+  const decide = async (_, pressed) => {
     if (pressed === cancel) {
       finish(outcome('Nothing was connected', 'The device has no access to your files. You can close this page.'));
     } else {
@@ -37,8 +49,8 @@ export async function deviceConsent(session, kind, request) {
       finish(outcome('Your device is connected', `Go back to the ${where} to continue. You can close this page.`));
     }
   };
-  const card = pageCard(title, text,
-    facts(session, device), warning(device, where), form([], [cancel, submit(verb)], decide));
+  const card = pageCard(title, text, facts(session, device), warning(device, where),
+    form([], [cancel, submit(verb)], decide));
   const finish = (result) => {
     history.replaceState(null, '', location.pathname); // a reload must not ask again
     card.replaceWith(result);
@@ -48,8 +60,7 @@ export async function deviceConsent(session, kind, request) {
 }
 
 function facts({ Account }, { Name, Client, IsSameClient }) {
-  return el('dl', { class: 'asking' },
-    el('dt', {}, 'Device'), el('dd', {}, el('bdi', {}, Name)),
+  return el('dl', { class: 'asking' }, el('dt', {}, 'Device'), el('dd', {}, el('bdi', {}, Name)),
     el('dt', {}, 'IP address'),
     el('dd', {}, Client.replace(/\/32$/, ''), IsSameClient && el('small', {}, 'Same as this browser')),
     el('dt', {}, 'Account'), el('dd', {}, Account));
@@ -57,7 +68,8 @@ function facts({ Account }, { Name, Client, IsSameClient }) {
 
 function warning({ IsSameClient }, where) {
   return el('p', { class: 'notice' },
-    el('b', {}, IsSameClient ? `Did you start this in your ${where}?`
+    el('b', {}, IsSameClient
+      ? `Did you start this in your ${where}?`
       : 'This device has another IP address than your browser.'),
     'If this link came in a message, cancel: connecting would give its sender your files.');
 }

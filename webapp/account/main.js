@@ -22,6 +22,14 @@ import { security } from './views/security.js';
 import { storage } from './views/storage.js';
 import { webhooks } from './views/webhooks.js';
 
+/**
+ * @typedef {object} View
+ * @property {string} title
+ * @property {import('../shared/icons.js').IconName} icon
+ * @property {(context: {session: any, reload: () => Promise<void>, place?: string}) =>
+ *   Promise<import('../shared/dom.js').Content>} build
+ */
+
 const VIEWS = new Map(Object.entries({ storage, groups, devices, apps, webhooks, notifications, security, review }));
 // The only allowed redirect targets after a sign-in.
 const BACK = /^#back\/(view\/[0-9a-f-]*|drive\/.*|admin\/|index\.php\/f\/\d+)?$/i;
@@ -56,7 +64,8 @@ const show = router(async () => {
     return forgottenPasswordForm();
   }
   if (!isSignedIn) {
-    return wanted === 'register' && session.Registration ? registrationForm(() => startOver())
+    return wanted === 'register' && session.Registration
+      ? registrationForm(() => startOver())
       : signInForm(session, show, ['connect', 'program'].includes(wanted));
   }
   if (wanted === 'connect' || wanted === 'program') {
@@ -77,13 +86,13 @@ function showSide(session, current) {
   if (!byId('tabs').hasChildNodes()) {
     byId('tabs')
       .append(el('a', { href: '../drive/' }, icon('left'), 'Back to files'),
-      ...Array.from(VIEWS, ([key, view]) => el('a', { href: `#${key}` }, icon(view.icon), view.title)),
-      el('a', { href: '../admin/', id: 'administration' }, icon('server'), 'Administration'));
+        ...Array.from(VIEWS, ([key, view]) => el('a', { href: `#${key}` }, icon(view.icon), view.title)),
+        el('a', { href: '../admin/', id: 'administration' }, icon('server'), 'Administration'));
   }
   byId('who').replaceChildren(faceTile(name),
     el('div', {}, el('b', {}, name), name !== session.Account && el('small', {}, session.Account)));
   byId('administration').hidden = !session.IsAdministrator;
-  for (const link of byId('tabs').children) {
+  for (const link of byId('tabs').querySelectorAll('a')) {
     link.ariaCurrent = link.hash === `#${current}` ? 'page' : null;
   }
   // on a phone the tabs are one scrolling row

@@ -9,12 +9,14 @@ import { signOnForm } from '../shared/sign-on.js';
 export const signOnForwarded = () => pageCard('You can close this tab', 'Go on in the tab where you began.');
 
 /** Says why the provider's answer has signed nobody in. `place` is the page that asked. */
-export const signOnFailure = ({ message }, place) => pageCard('You are not signed in', sentence(message),
-  signOnForm('Try again', place), el('p', { class: 'note' }, el('a', { href: '#' }, 'Back to the sign-in page')));
+export const signOnFailure = ({ message }, place) =>
+  pageCard('You are not signed in', sentence(message), signOnForm('Try again', place),
+    el('p', { class: 'note' }, el('a', { href: '#' }, 'Back to the sign-in page')));
 
 /** The part of the view Security that stands in place of the password. */
 export function providerSection({ Oidc, Ldap, OwnProvider }) {
   const name = (OwnProvider === 'oidc' ? Oidc : Ldap) ?? 'your company';
-  return el('section', { class: 'part' }, el('div', { class: 'head' },
-    el('div', {}, el('h2', {}, 'Password'), el('p', {}, `You sign in with ${name}. Change your password there.`))));
+  return el('section', { class: 'part' },
+    el('div', { class: 'head' },
+      el('div', {}, el('h2', {}, 'Password'), el('p', {}, `You sign in with ${name}. Change your password there.`))));
 }

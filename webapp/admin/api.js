@@ -4,7 +4,10 @@ import { drive, exchange, send, useCsrf } from '../shared/http.js';
 
 const BASE = '../api/admin/';
 
-/** Signs in with an admin token, or the token of a link. */
+/**
+ * Signs in with an admin token, or the token of a link.
+ * @param {string} token
+ */
 export const signIn = (token) => post('session', { Token: token });
 
 /** Returns the administrator's session, or throws HttpError 401 or 403. Works without the directory. */
@@ -19,9 +22,19 @@ export const ownAccount = async () => (await send('GET', drive('session'))).Acco
 
 export const signOut = () => remove('session');
 
+/** @param {string} path */
 export const get = (path) => send('GET', BASE + path);
+/**
+ * @param {string} path
+ * @param {object} [body]
+ */
 export const post = (path, body) => send('POST', BASE + path, body);
+/**
+ * @param {string} path
+ * @param {object} [body]
+ */
 export const put = (path, body) => send('PUT', BASE + path, body);
+/** @param {string} path */
 export const remove = (path) => send('DELETE', BASE + path);
 
 /**
@@ -35,7 +48,11 @@ export async function servers(filter) {
   return { servers: await answer.json(), next: next ? next[1] : null };
 }
 
-/** Calls back with each new sample until the returned function is called. */
+/**
+ * Calls back with each new sample until the returned function is called.
+ * @param {(sample: any) => unknown} onSample
+ * @param {(isConnected: boolean) => unknown} onState
+ */
 export function samples(onSample, onState) {
   const source = new EventSource(`${BASE}events`);
   source.onmessage = (event) => onSample(JSON.parse(event.data));

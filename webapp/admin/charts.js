@@ -13,8 +13,14 @@ export function chart(canvas, unit, lines) {
     type: 'line',
     data: {
       labels: [],
-      datasets: lines.map(({ label, colour }) => ({ label, colour, data: [], borderWidth: 2, pointRadius: 0,
-        tension: 0.25 })),
+      datasets: lines.map(({ label, colour }) => ({
+        label,
+        colour,
+        data: [],
+        borderWidth: 2,
+        pointRadius: 0,
+        tension: 0.25,
+      })),
     },
     options: {
       animation: false,
@@ -22,11 +28,17 @@ export function chart(canvas, unit, lines) {
       interaction: { mode: 'index', intersect: false },
       plugins: { legend: { align: 'end', labels: { boxWidth: 12, boxHeight: 2 } } },
       scales: {
-        x: { ticks: { maxTicksLimit: 6, maxRotation: 0, autoSkipPadding: 16 },
-          grid: { display: false }, border: { display: false } },
+        x: {
+          ticks: { maxTicksLimit: 6, maxRotation: 0, autoSkipPadding: 16 },
+          grid: { display: false },
+          border: { display: false },
+        },
         y: {
-          beginAtZero: true, suggestedMax: 1, title: { display: true, text: unit },
-          ticks: { maxTicksLimit: 5 }, grid: {},
+          beginAtZero: true,
+          suggestedMax: 1,
+          title: { display: true, text: unit },
+          ticks: { maxTicksLimit: 5 },
+          grid: {},
           border: { display: false },
         },
       },

@@ -1,8 +1,8 @@
 // Asks for a typed confirmation before a destructive action.
 
-const dialog = document.getElementById('confirm');
-const input = document.getElementById('confirm-input');
-const yes = document.getElementById('confirm-yes');
+const dialog = /** @type {HTMLDialogElement} */ (document.getElementById('confirm'));
+const input = /** @type {HTMLInputElement} */ (document.getElementById('confirm-input'));
+const yes = /** @type {HTMLButtonElement} */ (document.getElementById('confirm-yes'));
 let expected = '';
 
 input.addEventListener('input', () => {
@@ -14,7 +14,11 @@ document.getElementById('confirm-form').addEventListener('submit', (event) => {
   dialog.close('yes');
 });
 
-/** Opens the dialog. Resolves with true if the user types the word (case-insensitive) and confirms. */
+/**
+ * Opens the dialog. Resolves with true if the user types the word (case-insensitive) and confirms.
+ * @param {{title: string, text: string, word: string, button: string}} question
+ * @returns {Promise<boolean>}
+ */
 export function confirmByTyping({ title, text, word, button }) {
   document.getElementById('confirm-title').textContent = title;
   document.getElementById('confirm-text').textContent = text;

@@ -29,7 +29,8 @@ export function showSignInForms(directory, refusal) {
   const parts = directory === null ? [] : [
     el('p', { class: isStorageServer(directory) ? '' : 'notice bad' }, directory.Reason),
     directory.Advice && el('p', {}, withCommands(directory.Advice)),
-    refusal && el('p', { class: 'error' }, withCommands(sentence(refusal)))].filter(Boolean);
+    refusal && el('p', { class: 'error' }, withCommands(sentence(refusal))),
+  ].filter(Boolean);
   if (parts.map((part) => part.textContent).join('') !== byId('no-directory').textContent) {
     byId('no-directory').replaceChildren(...parts);
   }

@@ -4,12 +4,26 @@ import { el, svg } from '../shared/dom.js';
 
 export { el, svg };
 
+/** @import { Content } from '../shared/dom.js' */
+
+/**
+ * @typedef {object} Column
+ * @property {string} title
+ * @property {(row: any) => Content} cell
+ * @property {string} [kind] a CSS class
+ * @property {boolean} [spoken] shows the title only to screen readers
+ * @property {(row: any) => unknown} [has] a row's cell is empty if it is false; the column is hidden if all are
+ */
+
 const PHONE_COLUMNS = 3; // on a phone, a table with more columns shows each row as a card
 
 /**
- * A table, or the sentence `empty` if there are no rows. Columns are {title, cell(row), kind, spoken, has(row)}:
- * `kind` is a CSS class, and `spoken` shows the title only to screen readers. If `has` is false for a row, its cell is
- * empty; if it is false for all rows, the column is hidden. key(row) identifies a row across updates.
+ * A table, or the sentence `empty` if there are no rows. `key` identifies a row across updates.
+ * @param {string} caption
+ * @param {Column[]} allColumns
+ * @param {unknown[]} rows
+ * @param {Content} [empty]
+ * @param {(row: any) => string | number | null} [key]
  */
 export function table(caption, allColumns, rows, empty, key = () => null) {
   if (rows.length === 0) {
@@ -19,45 +33,87 @@ export function table(caption, allColumns, rows, empty, key = () => null) {
   const isStacked = columns.filter(({ kind }) => !kind?.includes('spread')).length > PHONE_COLUMNS;
   return el('div', { class: 'scroll', tabindex: 0, role: 'region', 'aria-label': caption },
     el('table', { class: isStacked && 'stacked' },
-      el('thead', {}, el('tr', {}, columns.map(({ title, kind, spoken }) =>
-        el('th', { scope: 'col', class: kind }, spoken ? el('span', { class: 'spoken' }, title) : title)))),
-      el('tbody', {}, rows.map((row) => el('tr', { 'data-key': key(row) },
-        columns.map(({ title, kind, spoken, has, cell }) =>
-          el('td', { class: kind, 'data-title': !spoken && title }, !has || has(row) ? cell(row) : null)))))));
+      el('thead', {},
+        el('tr', {},
+          columns.map(({ title, kind, spoken }) =>
+            el('th', { scope: 'col', class: kind }, spoken ? el('span', { class: 'spoken' }, title) : title)
+          ))),
+      el('tbody', {},
+        rows.map((row) =>
+          el('tr', { 'data-key': key(row) },
+            columns.map(({ title, kind, spoken, has, cell }) =>
+              el('td', { class: kind, 'data-title': !spoken && title }, !has || has(row) ? cell(row) : null)
+            ))
+        ))));
 }
 
-/** A card with a table; nothing if there are no rows. */
+/**
+ * A card with a table; nothing if there are no rows.
+ * @param {string} title
+ * @param {Column[]} columns
+ * @param {unknown[]} rows
+ */
 export const tableCard = (title, columns, rows) => (rows.length === 0 ? '' : card(title, table(title, columns, rows)));
 
-/** An icon and a name, with an optional caption that has the CSS class `kind`. */
+/**
+ * An icon and a name, with an optional caption that has the CSS class `kind`.
+ * @param {Node | null} picture
+ * @param {Content} name
+ * @param {Content} [below]
+ */
 export function nameCell(picture, name, below, kind = '') {
   return el('div', { class: 'named' }, picture,
     el('div', {}, name, below ? el('p', { class: `under ${kind}` }, below) : null));
 }
 
-/** A bar that shows `value` of `max`, and the same in words. */
-export const meter = (value, max, text) => el('div', { class: 'meter' },
-  el('progress', { max: max || 1, value, 'aria-hidden': 'true' }), el('span', {}, text));
+/**
+ * A bar that shows `value` of `max`, and the same in words.
+ * @param {number} value
+ * @param {number} max
+ * @param {string} text
+ */
+export const meter = (value, max, text) =>
+  el('div', { class: 'meter' }, el('progress', { max: max || 1, value, 'aria-hidden': 'true' }), el('span', {}, text));
 
-/** A description list; pairs without a value are omitted. */
+/**
+ * A description list; pairs without a value are omitted.
+ * @param {Content[][]} pairs
+ */
 export function facts(pairs) {
   return el('dl', { class: 'pairs' },
     ...pairs.filter(([, value]) => value !== null && value !== undefined && value !== '')
-    .flatMap(([term, value]) => [el('dt', {}, term), el('dd', {}, value)]));
+      .flatMap(([term, value]) => [el('dt', {}, term), el('dd', {}, value)]));
 }
 
+/**
+ * @param {string} title
+ * @param {Content} [hint]
+ */
 export function head(title, hint) {
   return el('div', { class: 'head' }, el('h1', {}, title), hint ? el('p', {}, hint) : null);
 }
 
-/** The first line of a section: what it shows, and beside that a button or a status. */
+/**
+ * The first line of a section: what it shows, and beside that a button or a status.
+ * @param {Content} text
+ * @param {Content} [beside]
+ */
 export const intro = (text, beside) => el('div', { class: 'head intro' }, el('p', {}, text), beside);
 
+/**
+ * @param {string | null} title
+ * @param {...Content} children
+ */
 export function card(title, ...children) {
   return el('section', { class: 'card' }, title ? el('h2', {}, title) : null, ...children);
 }
 
-/** A card with a key figure: its title, its value and a hint. */
+/**
+ * A card with a key figure: its title, its value and a hint.
+ * @param {string} title
+ * @param {Content} value
+ * @param {Content} hint
+ */
 export function figure(title, value, hint) {
   return el('section', { class: 'card' }, el('h2', {}, title), el('p', { class: 'figure' }, value),
     el('p', { class: 'hint' }, hint));

@@ -23,12 +23,16 @@ import { shares } from './views/shares.js';
 const VIEWS = { overview, people, files, shares, servers, backups, activity, settings, diagnostics };
 const TOKEN = /^#(apidrive_[0-9a-f]{32}_[A-Za-z0-9_-]{43})$/;
 const byId = (id) => document.getElementById(id);
+const inputById = (id) => /** @type {HTMLInputElement} */ (byId(id));
 let lacksAccount = false;
 let closeView = () => {};
 let latestRender = 0; // views shown so far
 
-byId('tabs').append(...Object.entries(VIEWS).map(([name, view]) =>
-  el('li', {}, el('a', { href: `#${name}` }, icon(view.icon), view.title))));
+byId('tabs').append(
+  ...Object.entries(VIEWS).map(([name, view]) =>
+    el('li', {}, el('a', { href: `#${name}` }, icon(view.icon), view.title))
+  ),
+);
 byId('own-url').textContent = new URL('..', location.href).href.slice(0, -1);
 byId('skip').addEventListener('click', (event) => {
   event.preventDefault(); // the fragment names the view
@@ -37,15 +41,15 @@ byId('skip').addEventListener('click', (event) => {
 
 byId('sign-in-form').addEventListener('submit', async (event) => {
   event.preventDefault();
-  await openSession(() => api.signIn(byId('token').value.trim()));
-  byId('token').value = '';
+  await openSession(() => api.signIn(inputById('token').value.trim()));
+  inputById('token').value = '';
 });
 byId('password-form').addEventListener('submit', async (event) => {
   event.preventDefault();
-  const code = byId('code').value;
-  const signedIn = signIn(byId('account').value, byId('password').value, code);
+  const code = inputById('code').value;
+  const signedIn = signIn(inputById('account').value, inputById('password').value, code);
   const outcome = await signedIn.catch((failure) => failure);
-  byId('code').value = '';
+  inputById('code').value = '';
   byId('code-label').hidden = !(outcome instanceof CodeNeeded);
   if (outcome instanceof CodeNeeded) {
     byId('sign-in-error').textContent = code && sentence(outcome.message);
@@ -53,7 +57,7 @@ byId('password-form').addEventListener('submit', async (event) => {
   } else if (outcome.NeedsSecondFactor) {
     location.assign('../account/#back/admin/');
   } else {
-    byId('password').value = '';
+    inputById('password').value = '';
     await openSession(() => signedIn);
   }
 });
@@ -138,7 +142,7 @@ async function showSignIn(reason) {
   byId('who').hidden = true;
   byId('sign-in').hidden = false;
   byId('sign-in-error').textContent = reason;
-  byId(byId('account').value ? 'password' : 'account').focus();
+  byId(inputById('account').value ? 'password' : 'account').focus();
   document.documentElement.dataset.ready = 'sign-in';
 }
 

@@ -15,7 +15,8 @@ export function locate(name, view, rest) {
   const current = Object.hasOwn(view.sections, wanted) ? wanted : Object.keys(view.sections)[0];
   const content = view.sections[current];
   const tabs = Object.entries(view.sections).map(([key, { title }]) =>
-    el('a', { href: `#${name}/${key}`, 'aria-current': key === current && 'page' }, title));
+    el('a', { href: `#${name}/${key}`, 'aria-current': key === current && 'page' }, title)
+  );
   return {
     content,
     place: rest.slice(wanted.length + 1),

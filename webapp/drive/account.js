@@ -8,12 +8,24 @@ import { isEncrypted, loadKeys } from './crypto/keyring.js';
 export const PUBLIC = 'public';
 
 /** `shares` are in the spaces of the account, `received` in those of others. */
-export const account = { name: null, isAdministrator: false, isDrivePrivate: false, spaces: [], shares: [],
-  received: [], favouriteIds: new Set() };
+export const account = {
+  name: null,
+  isAdministrator: false,
+  isDrivePrivate: false,
+  spaces: [],
+  shares: [],
+  received: [],
+  favouriteIds: new Set(),
+};
 
 export async function loadAccount() {
-  const [{ Spaces }, shares, received, { Ids }] = await Promise.all([send('GET', drive('account')),
-    allShares('shares'), allShares('shares/received'), send('GET', drive('favourites/ids')), loadKeys()]);
+  const [{ Spaces }, shares, received, { Ids }] = await Promise.all([
+    send('GET', drive('account')),
+    allShares('shares'),
+    allShares('shares/received'),
+    send('GET', drive('favourites/ids')),
+    loadKeys(),
+  ]);
   account.favouriteIds = new Set(Ids);
   account.spaces = Spaces;
   account.shares = shares.filter((share) => !share.IsInTrash);
@@ -42,23 +54,31 @@ export const isReceived = (item) => !isOwn(item) && item.Space !== PUBLIC;
 export const isSame = (one, other) => one.Space === other.Space && one.Path === other.Path;
 
 /** Whether `item` is `outer` or lies below it. */
-export const contains = (outer, item) => outer.Space === item.Space
+export const contains = (outer, item) =>
+  outer.Space === item.Space
   && (isFolder(outer) ? item.Path.startsWith(outer.Path) : item.Path === outer.Path);
 
 /** Whether to offer an action that needs this right. In the public space, only the server knows who has it. */
-export const may = (right, item) => (isViewer(item) ? ['see', 'read'].includes(right) : !isReceived(item))
+export const may = (right, item) =>
+  (isViewer(item) ? ['see', 'read'].includes(right) : !isReceived(item))
   || item.Rights?.includes(right)
   || account.received.some((share) => contains(share, item) && share.Rights.includes(right));
 
-export const mayMove = (item) => item.Path !== '' && !item.at
+export const mayMove = (item) =>
+  item.Path !== '' && !item.at
   && ['read', 'change', 'delete'].every((right) => may(right, item));
 
 /** Whether items can be moved or copied into the folder. */
 export const takesFiles = (folder) => may('see', folder) && may('add', folder);
 
 /** The top folders of the account, of its groups and, unless the drive is private, of the public space. */
-export const topFolders = () => [account.name, ...account.spaces.filter((space) => space.IsGroup)
-  .map((space) => space.Name), ...account.isDrivePrivate ? [] : [PUBLIC]].map((Space) => ({ Space, Path: '' }));
+export const topFolders = () =>
+  [
+    account.name,
+    ...account.spaces.filter((space) => space.IsGroup)
+      .map((space) => space.Name),
+    ...account.isDrivePrivate ? [] : [PUBLIC],
+  ].map((Space) => ({ Space, Path: '' }));
 
 export function titleOf(item) {
   if (item.Path === '' && item.Space === account.name) {
@@ -77,5 +97,6 @@ export function foldersAbove(item) {
 }
 
 /** Describes where an item is, for example "My files › Photos". */
-export const locationOf = (item) => [...isReceived(item) ? ['Shared with me'] : [], ...foldersAbove(item).map(titleOf)]
-  .join(' › ');
+export const locationOf = (item) =>
+  [...isReceived(item) ? ['Shared with me'] : [], ...foldersAbove(item).map(titleOf)]
+    .join(' › ');

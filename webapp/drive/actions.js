@@ -8,9 +8,8 @@ import { foldersAbove, isSame, may, mayMove, mayPurge, mayRewind, mayShare } fro
 import { openActivity } from './activity.js';
 import { hashInParent, parentOf } from './address.js';
 import { downloadUrl } from './api.js';
-import {
-  addFavourites, copy, deleteForever, move, removeFavourites, rename, restore, share, trash,
-} from './changes.js';
+import { addFavourites, copy, deleteForever, move, removeFavourites, rename, restore, share,
+  trash } from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { openDetails } from './details.js';
 import { edit, mayEdit } from './editor/actions.js';
@@ -18,50 +17,71 @@ import { saveDecrypted } from './encrypted.js';
 import { isFavourite, mayMark } from './favourites.js';
 import { openRewind } from './rewind/dialog.js';
 
-/** Returns groups of {label, icon, run, shortcut, isMenuOnly} for one or more items of a view. */
+/** @typedef {import('../shared/viewer.js').Action & {shortcut?: string, isMenuOnly?: boolean}} Action */
+
+/**
+ * Returns groups of actions for one or more items of a view.
+ * @returns {Action[][]}
+ */
 export function actionsFor(items, view) {
   if (view.isTrash) {
-    return [[{ label: 'Restore', icon: 'restore', run: () => restore(items) },
+    return offered([[
+      { label: 'Restore', icon: 'restore', run: () => restore(items) },
       mayPurge(items[0])
-        && { label: 'Delete forever', icon: 'delete', shortcut: 'Delete', run: () => deleteForever(items) },
-    ].filter(Boolean)];
+      && { label: 'Delete forever', icon: 'delete', shortcut: 'Delete', run: () => deleteForever(items) },
+    ]]);
   }
   const [first] = items;
   const isOne = items.length === 1;
+  /** @type {Action | false} */
   const rewind = isOne && isFolder(first) && mayRewind(first)
     && { label: 'Rewind', icon: 'rewind', isMenuOnly: true, run: () => openRewind(first, first.at) };
   if (view.past) {
-    return [[!items.some(isFolder) && { label: 'Download', icon: 'download', run: () => saveEach(items) }, rewind]
-      .filter(Boolean)];
+    return offered([[
+      !items.some(isFolder) && { label: 'Download', icon: 'download', run: () => saveEach(items) },
+      rewind,
+    ]]);
   }
   const allow = (right) => items.every((item) => item.Path !== '' && may(right, item));
   const isOneDownload = items.every((item) => may('read', item) && isSame(parentOf(item), parentOf(first)));
   const save = isEncrypted(first) ? !items.some(isFolder) && saveEach : download; // only the server makes zips
-  return [[
+  return offered([[
     isOneDownload && save && { label: 'Download', icon: 'download', run: () => save(items) },
     isOne && mayShare(first) && { label: 'Share', icon: 'link', run: () => share(first) },
     items.every(mayMark) && favouriteAction(items),
     isOne && !view.folder && foldersAbove(first).length > 0
-      && { label: 'Show in folder', icon: 'folder', isMenuOnly: true,
-        run: () => location.assign(hashInParent(first)) },
+    && { label: 'Show in folder', icon: 'folder', isMenuOnly: true, run: () => location.assign(hashInParent(first)) },
   ], [
     isOne && mayEdit(first) && { label: 'Edit', icon: 'edit', isMenuOnly: true, run: () => edit(first) },
     isOne && allow('change') && { label: 'Rename', icon: 'pen', shortcut: 'F2', run: () => rename(first) },
     items.every(mayMove) && { label: 'Move', icon: 'move', run: () => move(items) },
     allow('read') && { label: 'Copy', icon: 'copy', run: () => copy(items) },
-    isOne && { label: first.Kind === 'file' ? 'Details and versions' : 'Details', icon: 'info', isMenuOnly: true,
-      run: () => openDetails(first) },
+    isOne
+    && {
+      label: first.Kind === 'file' ? 'Details and versions' : 'Details',
+      icon: 'info',
+      isMenuOnly: true,
+      run: () => openDetails(first),
+    },
     isOne && may('see', first)
-      && { label: 'Activity', icon: 'clock', isMenuOnly: true, run: () => openActivity(first) },
+    && { label: 'Activity', icon: 'clock', isMenuOnly: true, run: () => openActivity(first) },
     rewind,
   ], [
     allow('delete') && { label: 'Delete', icon: 'delete', shortcut: 'Delete', run: () => trash(items) },
-  ]].map((group) => group.filter(Boolean));
+  ]]);
 }
 
-const favouriteAction = (items) => ({ icon: 'star', isMenuOnly: true, ...items.every(isFavourite)
-  ? { label: 'Remove from favourites', run: () => removeFavourites(items) }
-  : { label: 'Add to favourites', run: () => addFavourites(items) } });
+/** @param {(Action | false)[][]} groups */
+const offered = (groups) => groups.map((group) => /** @type {Action[]} */ (group.filter(Boolean)));
+
+/** @returns {Action} */
+const favouriteAction = (items) => ({
+  icon: 'star',
+  isMenuOnly: true,
+  ...items.every(isFavourite)
+    ? { label: 'Remove from favourites', run: () => removeFavourites(items) }
+    : { label: 'Add to favourites', run: () => addFavourites(items) },
+});
 
 async function saveEach(files) {
   for (const file of files) {

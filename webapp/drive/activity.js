@@ -52,8 +52,12 @@ export function openActivity(item) {
       const { changes, next } = await findChanges(item, after);
       list.append(...changes.map((change) => line(change, item)));
       list.hidden = list.childElementCount === 0;
-      end.replaceChildren(next ? button('Show older', () => loadOlder(next)) : el('p', { class: 'soft' },
-        list.hidden ? 'There is no activity to show.' : 'There is nothing older to show.'));
+      end.replaceChildren(
+        next
+          ? button('Show older', () => loadOlder(next))
+          : el('p', { class: 'soft' },
+            list.hidden ? 'There is no activity to show.' : 'There is nothing older to show.'),
+      );
     } catch (failure) {
       end.replaceChildren(el('p', { class: 'error' }, sentence(failure.message)),
         button('Try again', () => loadOlder(after)));
@@ -79,10 +83,15 @@ async function findChanges(item, after) {
     rows.push(...page.Entries);
     next = page.Next;
   }
-  const place = async (path) => (path === null ? null
+  const place = async (path) => (path === null
+    ? null
     : { Space: item.Space, Path: await plainPath(item.Space, path) });
-  return { next, changes: await Promise.all(rows.map(async (row) =>
-    ({ ...row, to: await place(row.Path), from: await place(row.OldPath) }))) };
+  return {
+    next,
+    changes: await Promise.all(
+      rows.map(async (row) => ({ ...row, to: await place(row.Path), from: await place(row.OldPath) })),
+    ),
+  };
 }
 
 function line(change, item) {
@@ -91,9 +100,14 @@ function line(change, item) {
   const deed = DEEDS.get(change.Action)?.(it, change) ?? `changed ${it}`;
   const folder = parentOf(subject);
   const isBelow = isFolder(item) && folder.Path.length > item.Path.length;
-  return el('li', {}, el('strong', {}, actorOf(change)), ` ${deed}`, el('small', {}, [exactTime(change.At),
-    isBelow && `in ${quoted(folder)}`, isFolder(subject) && change.Files > 0 && plural(change.Files, 'file')]
-    .filter(Boolean).join(' · ')));
+  return el('li', {}, el('strong', {}, actorOf(change)), ` ${deed}`,
+    el('small', {},
+      [
+        exactTime(change.At),
+        isBelow && `in ${quoted(folder)}`,
+        isFolder(subject) && change.Files > 0 && plural(change.Files, 'file'),
+      ]
+        .filter(Boolean).join(' · ')));
 }
 
 function actorOf({ Actor, Detail }) {

@@ -10,6 +10,10 @@ import { plainSize } from './crypto/content.js';
 import { isEncrypted, stateOf } from './crypto/keyring.js';
 import { decryptEntries, plainPath, stored } from './encrypted.js';
 
+/** @import { Place } from './address.js' */
+
+/** @typedef {Record<string, string | number | boolean>} Query A parameter that is true is sent without a value. */
+
 const FOLDER_PAGE = 10_000; // entries; the most that may be asked for. A page also ends by its size
 const REFUSALS = [400, 414, 431]; // with which a web server refuses a path
 const TRASH_PAGE = 1_000;
@@ -17,33 +21,64 @@ const TRASH_PAGE = 1_000;
 const ids = new Map(); // of the listed items whose paths are fragile, by idKey
 const idKey = (item) => `${urlOf(item)} ${item.at}`;
 
-/** Names an item by its id if a web server may refuse its path. */
+/**
+ * Names an item by its id if a web server may refuse its path.
+ * @param {Place} item
+ * @param {Query} [query]
+ */
 export function fileUrl(item, query) {
   const id = ids.get(idKey(item));
   const parameters = { ...query, ...id && { id }, ...item.at && { at: item.at } };
-  return `${urlOf(id ? { ...item, Path: '' } : item)}?${Object.entries(parameters)
-    .map(([name, value]) => (value === true ? name : `${name}=${encodeURIComponent(value)}`)).join('&')}`;
+  return `${urlOf(id ? { ...item, Path: '' } : item)}?${
+    Object.entries(parameters)
+      .map(([name, value]) => (value === true ? name : `${name}=${encodeURIComponent(value)}`)).join('&')
+  }`;
 }
 
-/** Lets fileUrl use the id of an item from a listing or a search. */
+/**
+ * Lets fileUrl use the id of an item from a listing or a search.
+ * @param {Place & {Id?: string}} item
+ */
 export function rememberId(item) {
   if (isFragile(item.Path) && !isEncrypted(item)) {
     ids.set(idKey(item), item.Id);
   }
 }
 
+/**
+ * @param {import('../shared/http.js').Method} method
+ * @param {Place} item
+ * @param {Query} query
+ */
 const request = async (method, item, query) => send(method, fileUrl(await stored(item), query));
 
-/** Whether the server can copy and move between two places. It cannot encrypt or decrypt. */
+/**
+ * Whether the server can copy and move between two places. It cannot encrypt or decrypt.
+ * @param {Place} from
+ * @param {Place} to
+ */
 export const canTransfer = (from, to) => from.Space === to.Space || !(isEncrypted(from) || isEncrypted(to));
 
-/** Null if the server makes no thumbnail of this file. */
+/**
+ * Null if the server makes no thumbnail of this file.
+ * @param {Place & {HasThumbnail?: boolean, ETag: string}} file
+ * @param {number} size
+ */
 export const thumbnailUrl = (file, size) => (!isEncrypted(file) && file.HasThumbnail
-  ? fileUrl(file, { thumbnail: size, tag: file.ETag.replaceAll('"', '') }) : null);
+  ? fileUrl(file, { thumbnail: size, tag: file.ETag.replaceAll('"', '') })
+  : null);
 
+/**
+ * @param {Place} folder
+ * @param {string} name
+ * @param {boolean} [asFolder]
+ */
 export const childOf = ({ Space, Path }, name, asFolder) => ({ Space, Path: Path + name + (asFolder ? '/' : '') });
 
-/** Returns {items, Rights, Tag, unreadable}; the last counts the names that cannot be decrypted. */
+/**
+ * Returns {items, Rights, Tag, unreadable}; the last counts the names that cannot be decrypted.
+ * @param {Place} folder
+ */
 export async function listFolder(folder) {
   const list = () => allPages(folder, { limit: FOLDER_PAGE });
   const { Entries, Rights, Tag } = await list().catch(async (failure) => {
@@ -63,42 +98,76 @@ export async function listFolder(folder) {
   return { items, Rights, Tag, unreadable: Entries.length - readable.length };
 }
 
-/** Turns entries with Space and Path into the {items, about} of a view. Leaves out those of locked spaces. */
+/**
+ * Turns entries with Space and Path into the {items, about} of a view. Leaves out those of locked spaces.
+ * @param {Place[]} entries
+ */
 export async function itemsOfSpaces(entries) {
   const readable = entries.filter(({ Space }) => ['plain', 'open'].includes(stateOf(Space)));
   const items = (await Promise.all(readable.map((entry) => decryptEntries(entry, [entry], 'Path')))).flat()
     .map((item) => ({ ...item, key: `${item.Space}/${item.Path}`, Name: nameOf(item) }));
   items.forEach(rememberId);
-  return { items: withoutFinderFiles(items),
-    about: readable.length < entries.length && 'Encrypted files appear here once you have unlocked their space.' };
+  return {
+    items: withoutFinderFiles(items),
+    about: readable.length < entries.length && 'Encrypted files appear here once you have unlocked their space.',
+  };
 }
 
-/** Returns {entries, unreadable}; the last counts the paths that cannot be decrypted. */
+/**
+ * Returns {entries, unreadable}; the last counts the paths that cannot be decrypted.
+ * @param {string} Space
+ */
 export async function listTrash(Space) {
   const { Entries } = await allPages({ Space, Path: '' }, { trash: true, limit: TRASH_PAGE });
   const entries = (await decryptEntries({ Space }, Entries, 'Path')).map((entry) => ({ ...entry, Space }));
   return { entries, unreadable: Entries.length - entries.length };
 }
 
+/** @param {Place} file */
 export const info = (file) => request('GET', file, { info: true });
 
-/** Resolves with the file as it is now, with the size and type of its plain bytes. */
-export const currentFile = async (file) => ({ ...file,
-  ...(await decryptEntries(file, [await info(file)], 'Name'))[0] });
+/**
+ * Resolves with the file as it is now, with the size and type of its plain bytes.
+ * @template {Place} T
+ * @param {T} file
+ */
+export const currentFile = async (file) => ({
+  ...file,
+  ...(await decryptEntries(file, [await info(file)], 'Name'))[0],
+});
 
-/** Resolves with the folder as it is now; if it is gone, with the nearest one above it. */
-export const nearestFolder = ({ Space, Path }) => info({ Space, Path }).then(() => ({ Space, Path }),
-  (failure) => (failure.status === 404 && Path !== '' ? nearestFolder(parentOf({ Space, Path })) : { Space, Path }));
+/**
+ * Resolves with the folder as it is now; if it is gone, with the nearest one above it.
+ * @param {Place} folder
+ * @returns {Promise<Place>}
+ */
+export const nearestFolder = ({ Space, Path }) =>
+  info({ Space, Path }).then(() => ({ Space, Path }),
+    (failure) => (failure.status === 404 && Path !== '' ? nearestFolder(parentOf({ Space, Path })) : { Space, Path }));
 
-/** Resolves with a text that changes with anything in these spaces. */
-export const cursorOf = async (...spaces) => (await Promise.all(spaces
-  .map((space) => send('GET', drive(`changes/${encodePath(space)}`))))).map(({ Cursor }) => Cursor).join();
+/**
+ * Resolves with a text that changes with anything in these spaces.
+ * @param {...string} spaces
+ */
+export const cursorOf = async (...spaces) =>
+  (await Promise.all(spaces
+    .map((space) => send('GET', drive(`changes/${encodePath(space)}`))))).map(({ Cursor }) => Cursor).join();
 
+/**
+ * @param {Place} item
+ * @param {Query} [query]
+ */
 export const activity = (item, query) => request('GET', item, { activity: true, ...query });
 
-export const versions = async (file) => (await allPages(file, { versions: true })).Entries
-  .map((version) => (isEncrypted(file) ? { ...version, Size: plainSize(version.Size) } : version));
+/** @param {Place} file */
+export const versions = async (file) =>
+  (await allPages(file, { versions: true })).Entries
+    .map((version) => (isEncrypted(file) ? { ...version, Size: plainSize(version.Size) } : version));
 
+/**
+ * @param {Place} item
+ * @param {Place} to
+ */
 export async function move(item, to) {
   const moved = await request('POST', item, { move: (await stored(to)).Path, space: to.Space });
   ids.delete(idKey(to));
@@ -107,48 +176,97 @@ export async function move(item, to) {
   return moved;
 }
 
+/**
+ * @param {Place} item
+ * @param {Place} to
+ */
 export async function copy(item, to) {
   ids.delete(idKey(to));
   return request('POST', item, { copy: (await stored(to)).Path, space: to.Space });
 }
 
-export const restoreVersion = async (file, version) => request('POST', file,
-  { copy: (await stored(file)).Path, version, overwrite: true });
+/**
+ * @param {Place} file
+ * @param {number} version
+ */
+export const restoreVersion = async (file, version) =>
+  request('POST', file, { copy: (await stored(file)).Path, version, overwrite: true });
 
+/**
+ * @param {Place} file
+ * @param {number} version
+ */
 export const deleteVersion = (file, version) => request('DELETE', file, { version });
 
+/** @param {Place} item */
 export const trash = (item) => request('POST', item, { trash: true });
 
-/** Restores an item of the trash to the item `to`, or else to its old path. */
-export const restore = async (item, to) => send('POST', fileUrl({ ...item, Path: '' },
-  { restore: item.Number, ...to && { to: (await stored(to)).Path } }));
+/**
+ * Restores an item of the trash to the item `to`, or else to its old path.
+ * @param {Place & {Number: number}} item
+ * @param {Place} [to]
+ */
+export const restore = async (item, to) =>
+  send('POST', fileUrl({ ...item, Path: '' }, { restore: item.Number, ...to && { to: (await stored(to)).Path } }));
 
-/** Restores what was deleted together. Resolves with the number of items that stay, because their names are taken. */
+/**
+ * Restores what was deleted together. Resolves with the number of items that stay, because their names are taken.
+ * @param {Place & {Group: string}} group
+ * @returns {Promise<number>}
+ */
 export async function restoreGroup(group) {
-  const { IsComplete, Taken } = await send('POST', fileUrl({ ...group, Path: '' },
-    { restore: true, group: group.Group }));
+  const { IsComplete, Taken } = await send('POST',
+    fileUrl({ ...group, Path: '' }, { restore: true, group: group.Group }));
   return IsComplete ? Taken : restoreGroup(group);
 }
 
-/** Counts the changes in a folder by the hour, or those of the day that begins at `day` by the minute. */
+/**
+ * Counts the changes in a folder by the hour, or those of the day that begins at `day` by the minute.
+ * @param {Place} folder
+ * @param {string | true} [day]
+ */
 export const changeChart = (folder, day = true) => request('GET', folder, { chart: day });
 
-/** Returns what a rewind would change, with plain paths. An entry's `StoredPath` is the one for `after`. */
+/**
+ * Returns what a rewind would change, with plain paths. An entry's `StoredPath` is the one for `after`.
+ * @param {Place} folder
+ * @param {string} moment
+ * @param {Query} [query]
+ */
 export async function previewRewind(folder, moment, query = {}) {
   const { EarlierPath, Counts, Entries } = await request('GET', folder, { rewind: moment, ...query });
   const plain = (path) => plainPath(folder.Space, path);
-  return { EarlierPath: await plain(EarlierPath), Counts, Entries: await Promise.all(Entries.map(async (entry) =>
-    ({ ...entry, StoredPath: entry.Path, Path: await plain(entry.Path), From: await plain(entry.From) }))) };
+  return {
+    EarlierPath: await plain(EarlierPath),
+    Counts,
+    Entries: await Promise.all(
+      Entries.map(async (entry) => ({
+        ...entry,
+        StoredPath: entry.Path,
+        Path: await plain(entry.Path),
+        From: await plain(entry.From),
+      })),
+    ),
+  };
 }
 
-/** Starts to rewind a folder, which is given as the server knows it. Resolves with the status. */
+/**
+ * Starts to rewind a folder, which is given as the server knows it. Resolves with the status.
+ * @param {Place} storedFolder
+ * @param {string} moment
+ */
 export const rewind = (storedFolder, moment) => send('POST', fileUrl(storedFolder, { rewind: moment }));
 
+/** @param {string} Space */
 export const lastRewind = (Space) => send('GET', fileUrl({ Space, Path: '' }, { rewind: true }));
 
+/** @param {Place & {Number: number}} item */
 export const deleteForever = (item) => send('DELETE', fileUrl({ ...item, Path: '' }, { trash: item.Number }));
 
-/** The address of a file, or of a zip of a folder or of several items in one folder. */
+/**
+ * The address of a file, or of a zip of a folder or of several items in one folder.
+ * @param {Place[]} items
+ */
 export async function downloadUrl(items) {
   if (items.length === 1) {
     return fileUrl(items[0], isFolder(items[0]) ? { zip: true } : { download: true });

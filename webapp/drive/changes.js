@@ -27,14 +27,15 @@ const REASONS = {
   409: 'The folder already has something with this name. Rename that first.',
 };
 
-const describe = (rows, items = membersOf(rows)) => (items.length === 1 ? `“${titleOf(items[0])}”`
+const describe = (rows, items = membersOf(rows)) => (items.length === 1
+  ? `“${titleOf(items[0])}”`
   : plural(items.length, 'item'));
 const numberedName = (item, number) => (isFolder(item) ? `${item.Name} (${number})` : numbered(item.Name, number));
 const into = (folder, item, name = item.Name) => api.childOf(folder, name, isFolder(item));
 
 /** Makes the page load its view again. The item `focus` then gets the focus. */
-export const announceChange = (focus) => dispatchEvent(new CustomEvent('fileschange',
-  { detail: focus && keyInParent(focus) }));
+export const announceChange = (focus) =>
+  dispatchEvent(new CustomEvent('fileschange', { detail: focus && keyInParent(focus) }));
 
 export async function createFolder(parent) {
   announceChange(await askNewFolder(parent));
@@ -47,14 +48,21 @@ export async function share({ Space, Path }) {
 
 export async function rename(item) {
   const notes = moveWarning([item], parentOf(item));
-  announceChange(await askName({ title: `Rename ${describe([item])}`, label: 'Rename', name: item.Name, notes },
-    (name) => api.move(item, into(parentOf(item), item, name))));
+  announceChange(
+    await askName({ title: `Rename ${describe([item])}`, label: 'Rename', name: item.Name, notes },
+      (name) => api.move(item, into(parentOf(item), item, name))),
+  );
 }
 
 export async function move(items) {
   const warningFor = (target) => moveWarning(items, target);
-  const folder = await pickFolder({ title: `Move ${describe(items)}`, label: 'Move here', items, warningFor,
-    isAllowed: (target) => !items.some((item) => isSame(parentOf(item), target)) });
+  const folder = await pickFolder({
+    title: `Move ${describe(items)}`,
+    label: 'Move here',
+    items,
+    warningFor,
+    isAllowed: (target) => !items.some((item) => isSame(parentOf(item), target)),
+  });
   if (folder) {
     await moveInto(items, folder);
   }
@@ -82,14 +90,15 @@ function moveInto(items, folder) {
 
 export const addFavourites = (items) => changeEach(items, (item) => setFavourite(item, true), 'added to favourites');
 
-export const removeFavourites = (items) => changeEach(items, (item) => setFavourite(item, false),
-  'removed from favourites', addFavourites);
+export const removeFavourites = (items) =>
+  changeEach(items, (item) => setFavourite(item, false), 'removed from favourites', addFavourites);
 
 export async function copy(items) {
   const folder = await pickFolder({ title: `Copy ${describe(items)}`, label: 'Copy here', items });
   if (folder) {
-    const copyItem = (item, report) => toFreeName((from, to) => copyWithProgress(from, to, report), item, folder,
-      isSame(parentOf(item), folder) ? 2 : 1);
+    const copyItem = (item, report) =>
+      toFreeName((from, to) => copyWithProgress(from, to, report), item, folder,
+        isSame(parentOf(item), folder) ? 2 : 1);
     await changeEach(items, copyItem, `copied to ${describe([folder])}`);
   }
 }
@@ -98,8 +107,11 @@ export async function copy(items) {
 function copyWithProgress(item, to, report) {
   const countFiles = async () => {
     const done = Math.min((await api.info(to)).Files, item.Files);
-    report({ text: `Copying ${describe([item])}… ${count(done)} of ${plural(item.Files, 'file')}`, done,
-      total: item.Files });
+    report({
+      text: `Copying ${describe([item])}… ${count(done)} of ${plural(item.Files, 'file')}`,
+      done,
+      total: item.Files,
+    });
   };
   const stop = item.Files > 0 ? poll(countFiles, PROGRESS_INTERVAL, () => {}) : null;
   return api.copy(item, to).finally(stop);
@@ -136,8 +148,9 @@ async function restoreGroup(row) {
   return row.members.filter((item) => left.has(item.Number));
 }
 
-const restoreItem = (item) => api.restore(item)
-  .then(() => [], (failure) => (failure.status === 409 ? [item] : Promise.reject(failure)));
+const restoreItem = (item) =>
+  api.restore(item)
+    .then(() => [], (failure) => (failure.status === 409 ? [item] : Promise.reject(failure)));
 
 function offerOtherNames(items) {
   const dialog = openDialog(items.length === 1 ? 'The name is taken' : 'Some names are taken');
@@ -149,16 +162,18 @@ function offerOtherNames(items) {
   }));
 }
 
-export const restoreVersion = (file, version) => changeEach([file], () => api.restoreVersion(file, version),
-  'restored to the earlier version');
+export const restoreVersion = (file, version) =>
+  changeEach([file], () => api.restoreVersion(file, version), 'restored to the earlier version');
 
-export const deleteVersion = (file, version) => confirmAction('Delete this version forever?',
-  `${describe([file])} and its other versions stay. You cannot undo this.`, 'Delete version',
-  () => api.deleteVersion(file, version).then(() => announceChange()));
+export const deleteVersion = (file, version) =>
+  confirmAction('Delete this version forever?',
+    `${describe([file])} and its other versions stay. You cannot undo this.`, 'Delete version',
+    () => api.deleteVersion(file, version).then(() => announceChange()));
 
 export function deleteForever(items) {
   const [{ Space }] = items;
-  const warning = Space === account.name ? ''
+  const warning = Space === account.name
+    ? ''
     : `This is the trash of ${describe([{ Space, Path: '' }])}, which other people use too. `;
   confirmChange(`Delete ${describe(items)} forever?`, `${warning}You cannot undo this.`, 'Delete forever',
     () => changeEach(membersOf(items), api.deleteForever, 'deleted forever'));
@@ -211,8 +226,11 @@ async function changeEach(items, change, outcome, undo = null) {
   let current;
   const progress = setInterval(() => showProgress(current.progress), PROGRESS_INTERVAL);
   for (const item of items) {
-    const step = { progress: total === 1 ? { text: `Working on ${describe([item])}…` }
-      : { text: `Working… ${count(changed.length)} of ${count(total)} done`, done: changed.length, total } };
+    const step = {
+      progress: total === 1
+        ? { text: `Working on ${describe([item])}…` }
+        : { text: `Working… ${count(changed.length)} of ${count(total)} done`, done: changed.length, total },
+    };
     current = step;
     try {
       const result = await change(item, (own) => Object.assign(step, { progress: own }));
@@ -223,13 +241,17 @@ async function changeEach(items, change, outcome, undo = null) {
     }
   }
   clearInterval(progress);
-  toast([changed.length > 0 && `${describe(changed)} ${outcome}.`,
-    failed.length > 0 && `${describe(failed)} could not be ${outcome}. ${reason}`].filter(Boolean).join(' ')
-    || `Nothing was ${outcome}.`,
-  { undo: undo && changed.length > 0 ? () => undo(changed) : null, stays: failed.length > 0 });
+  toast(
+    [
+      changed.length > 0 && `${describe(changed)} ${outcome}.`,
+      failed.length > 0 && `${describe(failed)} could not be ${outcome}. ${reason}`,
+    ].filter(Boolean).join(' ')
+      || `Nothing was ${outcome}.`,
+    { undo: undo && changed.length > 0 ? () => undo(changed) : null, stays: failed.length > 0 },
+  );
   announceChange();
 }
 
 /** Without a total, there is no bar. */
-const showProgress = ({ text, done, total }) => toast([text,
-  total && el('progress', { max: total, value: done, 'aria-label': 'Progress' })]);
+const showProgress = ({ text, done, total }) =>
+  toast([text, total && el('progress', { max: total, value: done, 'aria-label': 'Progress' })]);

@@ -24,11 +24,14 @@ let opener = null;
 const timeOf = (text) => text && exactTime(text);
 const sizeOf = (item) => (isFolder(item) ? bytes(item.Size) : plural(item.Size, 'byte'));
 const line = (text, note, ...buttons) => el('li', {}, el('span', {}, text, el('small', {}, note)), buttons);
-const copyButton = (label, subject, text) => button(label,
-  ({ currentTarget }) => copyWithFeedback(currentTarget, text), '', subject);
+const copyButton = (label, subject, text) =>
+  button(label, ({ currentTarget }) => copyWithFeedback(currentTarget, text), '', subject);
 /** A list of the first `count` lines; the others appear on request. */
-const foldedList = (lines, count) => [el('ul', {}, lines.slice(0, count)), lines.length > count
-  && el('details', {}, el('summary', {}, `${lines.length - count} more`), el('ul', {}, lines.slice(count)))];
+const foldedList = (lines, count) => [
+  el('ul', {}, lines.slice(0, count)),
+  lines.length > count
+  && el('details', {}, el('summary', {}, `${lines.length - count} more`), el('ul', {}, lines.slice(count))),
+];
 
 export function openDetails(item) {
   opener = document.activeElement;
@@ -65,7 +68,8 @@ async function draw(item) {
   const load = () => Promise.all([hasChecksums ? info(item).then(checksums) : [], versions(item)]);
   const sections = isFolder(item) ? about(item) : await load().then(
     ([digests, all]) => [...versionList(item, all), ...about(item), ...digests],
-    (failure) => [el('p', { class: 'notice' }, sentence(failure.message)), button('Try again', () => draw(item))]);
+    (failure) => [el('p', { class: 'notice' }, sentence(failure.message)), button('Try again', () => draw(item))],
+  );
   if (shown !== item) {
     return;
   }
@@ -73,21 +77,25 @@ async function draw(item) {
     panel.focus({ preventScroll: true });
   }
   const picture = may('read', item) && thumbnailUrl(item, PICTURE_SIZE);
-  panel.replaceChildren(heading(item), el('div', {},
-    picture && el('img', { src: picture, alt: '', error: ({ target }) => target.remove() }), access(item), sections));
+  panel.replaceChildren(heading(item),
+    el('div', {}, picture && el('img', { src: picture, alt: '', error: ({ target }) => target.remove() }),
+      access(item), sections));
 }
 
-const heading = (item) => el('div', { class: 'heading' }, el('h2', {}, item.Name),
-  iconButton('remove', 'Close', 'details', closeDetails));
+const heading = (item) =>
+  el('div', { class: 'heading' }, el('h2', {}, item.Name), iconButton('remove', 'Close', 'details', closeDetails));
 
 function access(item) {
   const shares = (isOwn(item) ? account.shares : account.received).filter((one) => contains(one, item));
-  const shareLine = (one) => line([subjectOf(one), ' ', badgeOf(one)],
-    termsOf(one) + (isSame(one, item) ? '' : ` · set on the folder “${titleOf(one)}”`),
-    one.Url && isActive(one) && isSame(one, item) && copyButton('Copy link', item.Name, one.Url));
-  return [el('div', { class: 'heading' }, el('h3', {}, 'Who has access'),
-    mayShare(item) && button('Share', () => share(item))),
-  ...foldedList([line(ownerOf(item, shares.some(isActive))), ...shares.map(shareLine)], 1 + SHARES_SHOWN)];
+  const shareLine = (one) =>
+    line([subjectOf(one), ' ', badgeOf(one)],
+      termsOf(one) + (isSame(one, item) ? '' : ` · set on the folder “${titleOf(one)}”`),
+      one.Url && isActive(one) && isSame(one, item) && copyButton('Copy link', item.Name, one.Url));
+  return [
+    el('div', { class: 'heading' }, el('h3', {}, 'Who has access'),
+      mayShare(item) && button('Share', () => share(item))),
+    ...foldedList([line(ownerOf(item, shares.some(isActive))), ...shares.map(shareLine)], 1 + SHARES_SHOWN),
+  ];
 }
 
 function ownerOf(item, isShared) {
@@ -102,33 +110,62 @@ function ownerOf(item, isShared) {
 
 function versionList(file, all) {
   const buttons = (version, isLocked) => [
-    isEncrypted(file) ? iconButton('download', 'Download', `version ${version}`, () => saveDecrypted(file, version))
-      : el('a', { class: 'button only', href: fileUrl(file, { version, download: true }), download: true,
-        title: 'Download', 'aria-label': `Download: version ${version}` }, icon('download')),
+    isEncrypted(file)
+      ? iconButton('download', 'Download', `version ${version}`, () => saveDecrypted(file, version))
+      : el('a', {
+        class: 'button only',
+        href: fileUrl(file, { version, download: true }),
+        download: true,
+        title: 'Download',
+        'aria-label': `Download: version ${version}`,
+      }, icon('download')),
     isOwn(file) && mayPurge(file) && !isLocked
-      && iconButton('delete', 'Delete', `version ${version}`, () => deleteVersion(file, version)),
-    may('change', file) && button('Restore', () => restoreVersion(file, version), '', `version ${version}`)];
-  return [el('h3', {}, 'Versions'), ...foldedList(all.sort((one, other) => other.Version - one.Version)
-    .map((entry, index) => line(timeOf(entry.StoredAt),
-      [entry.ModifiedBy, entry.SentBy && `sent by “${entry.SentBy}”`, bytes(entry.Size), index === 0 && 'current',
-        lockTerms(entry) && `locked ${lockTerms(entry)}`].filter(Boolean).join(' · '),
-      ...index > 0 && may('read', file) ? buttons(entry.Version, lockTerms(entry)) : [])), VERSIONS_SHOWN)];
+    && iconButton('delete', 'Delete', `version ${version}`, () => deleteVersion(file, version)),
+    may('change', file) && button('Restore', () => restoreVersion(file, version), '', `version ${version}`),
+  ];
+  return [
+    el('h3', {}, 'Versions'),
+    ...foldedList(all.sort((one, other) => other.Version - one.Version)
+      .map((entry, index) =>
+        line(timeOf(entry.StoredAt),
+          [
+            entry.ModifiedBy,
+            entry.SentBy && `sent by “${entry.SentBy}”`,
+            bytes(entry.Size),
+            index === 0 && 'current',
+            lockTerms(entry) && `locked ${lockTerms(entry)}`,
+          ].filter(Boolean).join(' · '),
+          ...index > 0 && may('read', file) ? buttons(entry.Version, lockTerms(entry)) : [])
+      ), VERSIONS_SHOWN),
+  ];
 }
 
 function about(item) {
   const type = item.MediaType === 'application/octet-stream' ? 'File' : item.MediaType;
-  const facts = { Type: isFolder(item) ? 'Folder' : type, Size: item.Size >= 0 && sizeOf(item),
+  const facts = {
+    Type: isFolder(item) ? 'Folder' : type,
+    Size: item.Size >= 0 && sizeOf(item),
     Contains: item.Files >= 0 && plural(item.Files, 'file'),
-    Changed: timeOf(item.ModifiedAt), Uploaded: timeOf(item.StoredAt), Location: locationOf(item) };
-  return [el('h3', {}, 'About'), el('dl', {}, Object.entries(facts).filter(([, value]) => value)
-    .flatMap(([name, value]) => [el('dt', {}, name), el('dd', {}, value)]))];
+    Changed: timeOf(item.ModifiedAt),
+    Uploaded: timeOf(item.StoredAt),
+    Location: locationOf(item),
+  };
+  return [
+    el('h3', {}, 'About'),
+    el('dl', {}, Object.entries(facts).filter(([, value]) => value)
+      .flatMap(([name, value]) => [el('dt', {}, name), el('dd', {}, value)])),
+  ];
 }
 
 function checksums(digests) {
-  if (!digests.Sha256) {  // S3 has uploaded the file in parts
+  if (!digests.Sha256) { // S3 has uploaded the file in parts
     return [];
   }
-  return [el('h3', {}, 'Checksums'), el('ul', {}, Object.entries(DIGESTS).filter(([key]) => digests[key])
-    .map(([key, name]) => line(name, el('code', { title: digests[key] }, digests[key]),
-      copyButton('Copy', name, digests[key]))))];
+  return [
+    el('h3', {}, 'Checksums'),
+    el('ul', {}, Object.entries(DIGESTS).filter(([key]) => digests[key])
+      .map(([key, name]) =>
+        line(name, el('code', { title: digests[key] }, digests[key]), copyButton('Copy', name, digests[key]))
+      )),
+  ];
 }

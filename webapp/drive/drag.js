@@ -43,7 +43,8 @@ function targetOf({ target, dataTransfer }) {
   return folder && takesFiles(folder) && dragged.every((item) => canMove(item, folder)) ? { element, folder } : null;
 }
 
-const canMove = (item, folder) => canTransfer(item, folder) && !contains(item, folder)
+const canMove = (item, folder) =>
+  canTransfer(item, folder) && !contains(item, folder)
   && !isSame(parentOf(item), folder);
 
 function highlight(element) {

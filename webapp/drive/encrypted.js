@@ -16,16 +16,38 @@ const DOWNLOAD_LIFETIME = 600_000; // ms in which the browser can save a decrypt
 const UNREADABLE = '(unreadable name)';
 const UNKNOWN_TYPE = 'application/octet-stream';
 // The server knows no types, so the name decides. SVG and HTML are missing: their URLs would belong to this site.
-const TYPES = new Map(Object.entries({ jpg: 'image/jpeg', jpeg: 'image/jpeg', png: 'image/png', gif: 'image/gif',
-  webp: 'image/webp', avif: 'image/avif', mp4: 'video/mp4', mov: 'video/quicktime', webm: 'video/webm',
-  mp3: 'audio/mpeg', m4a: 'audio/mp4', ogg: 'audio/ogg', flac: 'audio/flac', wav: 'audio/wav', pdf: 'application/pdf',
-  txt: 'text/plain' }));
+const TYPES = new Map(
+  Object.entries({
+    jpg: 'image/jpeg',
+    jpeg: 'image/jpeg',
+    png: 'image/png',
+    gif: 'image/gif',
+    webp: 'image/webp',
+    avif: 'image/avif',
+    mp4: 'video/mp4',
+    mov: 'video/quicktime',
+    webm: 'video/webm',
+    mp3: 'audio/mpeg',
+    m4a: 'audio/mp4',
+    ogg: 'audio/ogg',
+    flac: 'audio/flac',
+    wav: 'audio/wav',
+    pdf: 'application/pdf',
+    txt: 'text/plain',
+  }),
+);
 
 const typeOf = (name) => TYPES.get(/\.(\w+)$/.exec(name)?.[1].toLowerCase()) ?? UNKNOWN_TYPE;
 
-/** The space and path of an item as the server knows them. Throws if the space is locked. */
-export const stored = async ({ Space, Path, at }) => ({ Space, at,
-  Path: await keyOf({ Space })?.encryptPath(Path) ?? Path });
+/**
+ * The space and path of an item as the server knows them. Throws if the space is locked.
+ * @param {import('./address.js').Place} item
+ */
+export const stored = async ({ Space, Path, at }) => ({
+  Space,
+  at,
+  Path: await keyOf({ Space })?.encryptPath(Path) ?? Path,
+});
 
 /** The path to show for one that the server knows. */
 export async function plainPath(Space, path) {
@@ -40,15 +62,26 @@ export async function decryptEntries(place, entries, field) {
     return entries;
   }
   const plain = await Promise.all(entries.map((entry) => key.decryptPath(entry[field])));
-  return entries.flatMap((entry, index) => (plain[index] === null ? [] : { ...entry, [field]: plain[index],
-    ...entry.ETag && { Size: plainSize(entry.Size), MediaType: typeOf(plain[index]) } }));
+  return entries.flatMap((
+    entry,
+    index,
+  ) => (plain[index] === null
+    ? []
+    : {
+      ...entry,
+      [field]: plain[index],
+      ...entry.ETag && { Size: plainSize(entry.Size), MediaType: typeOf(plain[index]) },
+    })
+  );
 }
 
 /** The member `encrypt` for the target of a FileUpload; null in an ordinary space. */
-export const uploadEncryption = (place) => (isEncrypted(place) ? {
-  file: (file, path, signal) => encryptForUpload(keyOf(place), file, path, signal),
-  path: (path) => keyOf(place).encryptPath(path),
-} : null);
+export const uploadEncryption = (place) => (isEncrypted(place)
+  ? {
+    file: (file, path, signal) => encryptForUpload(keyOf(place), file, path, signal),
+    path: (path) => keyOf(place).encryptPath(path),
+  }
+  : null);
 
 /** Downloads and decrypts a file, or one of its earlier versions, and hands it to the browser. */
 export async function saveDecrypted(file, version) {
@@ -69,13 +102,17 @@ export async function saveDecrypted(file, version) {
 }
 
 /** Describes an encrypted file for the viewer. */
-export const viewable = (file) => ({ ...file, save: () => saveDecrypted(file), async load(signal) {
-  if (file.Size > MAX_PREVIEW_BYTES) {
-    throw new Error(`Encrypted files of more than ${bytes(MAX_PREVIEW_BYTES)} have no preview. `
-      + 'Download it to open it.');
-  }
-  return temporaryUrl(await decrypted(file, file.MediaType, null, signal), signal);
-} });
+export const viewable = (file) => ({
+  ...file,
+  save: () => saveDecrypted(file),
+  async load(signal) {
+    if (file.Size > MAX_PREVIEW_BYTES) {
+      throw new Error(`Encrypted files of more than ${bytes(MAX_PREVIEW_BYTES)} have no preview. `
+        + 'Download it to open it.');
+    }
+    return temporaryUrl(await decrypted(file, file.MediaType, null, signal), signal);
+  },
+});
 
 /** Downloads and decrypts a file into a Blob of this type. */
 export async function decrypted(file, type, version, signal) {

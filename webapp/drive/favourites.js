@@ -19,6 +19,10 @@ export async function favourites(accountLoaded) {
     after = page.Next;
   }
   await accountLoaded;
-  return { title: 'Favourites', column: { title: 'Location', text: locationOf }, ...await itemsOfSpaces(entries),
-    empty: ['star', 'You have no favourites yet', 'Choose “Add to favourites” in the menu of a file or folder.'] };
+  return {
+    title: 'Favourites',
+    column: { title: 'Location', text: locationOf },
+    ...await itemsOfSpaces(entries),
+    empty: ['star', 'You have no favourites yet', 'Choose “Add to favourites” in the menu of a file or folder.'],
+  };
 }

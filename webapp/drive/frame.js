@@ -8,10 +8,8 @@ import { faceTile, icon } from '../shared/icons.js';
 import { empty } from '../shared/parts.js';
 import { signOut } from '../shared/session.js';
 import { toast } from '../shared/toast.js';
-import {
-  account, foldersAbove, isManager, isOwn, isReceived, isViewer, may, mayPurge, mayRewind, mayShare, titleOf,
-  topFolders,
-} from './account.js';
+import { account, foldersAbove, isManager, isOwn, isReceived, isViewer, may, mayPurge, mayRewind, mayShare, titleOf,
+  topFolders } from './account.js';
 import { openActivity } from './activity.js';
 import { folderHash, trashHash } from './address.js';
 import { nearestFolder } from './api.js';
@@ -30,20 +28,25 @@ const fill = (id, ...children) => replaceIfChanged(byId(id), ...children);
 export function setUpFrame(session) {
   const name = session.DisplayName || session.Account;
   const page = (label, picture, url) => ({ label, icon: picture, run: () => location.assign(url) });
-  const leave = () => signOut().then(() => location.replace('../account/'),
-    (failure) => toast(`You are still signed in. ${sentence(failure.message)}`, { stays: true }));
+  const leave = () =>
+    signOut().then(() => location.replace('../account/'),
+      (failure) => toast(`You are still signed in. ${sentence(failure.message)}`, { stays: true }));
   setUpNews();
   byId('open-side').append(icon('menu'));
   byId('places').addEventListener('click', () => byId('side').togglePopover(false));
   byId('me').append(faceTile(name));
-  byId('me').addEventListener('click', () => openMenu(byId('me'), name, [[
-    page('Account and password', 'lock', '../account/#security'),
-    page('Devices', 'screen', '../account/#devices'),
-    page('Apps and keys', 'key', '../account/#apps'),
-    page('Notifications', 'bell', '../account/#notifications'),
-    ...session.IsAdministrator ? [page('Administration', 'server', '../admin/')] : [],
-    page('Documentation', 'info', '../docs/'),
-  ], [{ label: 'Sign out', icon: 'out', run: leave }]]));
+  byId('me').addEventListener('click', () =>
+    openMenu(byId('me'), name, [
+      [
+        page('Account and password', 'lock', '../account/#security'),
+        page('Devices', 'screen', '../account/#devices'),
+        page('Apps and keys', 'key', '../account/#apps'),
+        page('Notifications', 'bell', '../account/#notifications'),
+        ...session.IsAdministrator ? [page('Administration', 'server', '../admin/')] : [],
+        page('Documentation', 'info', '../docs/'),
+      ],
+      [{ label: 'Sign out', icon: 'out', run: leave }],
+    ]));
 }
 
 /** `currentView` returns the view on the page; buttons call it when they are pressed. */
@@ -56,8 +59,8 @@ export function showFrame(currentView, uploads) {
     el('div', { class: 'actions' }, view.retry, view.folder && folderButtons(currentView, uploads),
       view.isTrash && !view.lockedSpace && mayRewind({ Space: view.space })
         && terse('Rewind', 'rewind', () => openRewind({ Space: currentView().space, Path: '' })),
-      view.past && button('Rewind to this time', () => openRewind(currentView().past, currentView().past.at),
-        'primary'),
+      view.past
+        && button('Rewind to this time', () => openRewind(currentView().past, currentView().past.at), 'primary'),
       view.isTrash && view.items.length > 0 && (view.group
         ? button('Restore all', () => restore(grouped(currentView().items)), 'primary')
         : mayPurge({ Space: view.space })
@@ -70,33 +73,43 @@ export function showFrame(currentView, uploads) {
 
 /** In an encrypted space, a search would find nothing, and would send the server a name that it should not know. */
 function allowSearch(isAllowed) {
-  Object.assign(byId('search'), { disabled: !isAllowed,
-    placeholder: isAllowed ? 'Search all files' : 'Search is off' });
+  Object.assign(byId('search'), {
+    disabled: !isAllowed,
+    placeholder: isAllowed ? 'Search all files' : 'Search is off',
+  });
 }
 
 function places({ lockedSpace, past, folder = past ?? (lockedSpace && { Space: lockedSpace }), hash, isTrash }) {
   const top = folder && (isReceived(folder) ? '#received' : folderHash({ Space: folder.Space, Path: '' }));
   const current = isTrash ? '#trash' : top ?? hash;
-  const link = (href, picture, text) => el('a', { href, 'aria-current': href === current && 'page' },
-    icon(picture), text);
+  const link = (href, picture, text) =>
+    el('a', { href, 'aria-current': href === current && 'page' }, icon(picture), text);
   const [own, ...groups] = topFolders();
   const publicFiles = !account.isDrivePrivate && groups.pop();
-  return [link(folderHash(own), isEncrypted(own) ? 'lock' : 'folder', titleOf(own)),
+  return [
+    link(folderHash(own), isEncrypted(own) ? 'lock' : 'folder', titleOf(own)),
     link('#recent', 'clock', 'Recent'),
     link('#favourites', 'star', 'Favourites'),
     link('#received', 'people', 'Shared with me'),
     link('#shared', 'link', 'Shared by me'),
     publicFiles && link(folderHash(publicFiles), 'globe', titleOf(publicFiles)),
-    link('#trash', 'delete', 'Trash'), groups.length > 0 && el('p', {}, 'Groups'),
-    ...groups.map((group) => link(folderHash(group), isEncrypted(group) ? 'lock' : 'people', titleOf(group)))];
+    link('#trash', 'delete', 'Trash'),
+    groups.length > 0 && el('p', {}, 'Groups'),
+    ...groups.map((group) => link(folderHash(group), isEncrypted(group) ? 'lock' : 'people', titleOf(group))),
+  ];
 }
 
 function trashTabs({ space }) {
   const own = topFolders().filter((top) => !isViewer(top));
   const tops = own.some(({ Space }) => Space === space) ? own : [...own, { Space: space, Path: '' }];
-  return el('nav', { class: 'trash-tabs', 'aria-label': 'Trash of' }, tops.map((top) => el('a',
-    { href: trashHash(top), 'aria-current': top.Space === space && 'page', 'aria-label': `Trash of ${titleOf(top)}` },
-    titleOf(top))));
+  return el('nav', { class: 'trash-tabs', 'aria-label': 'Trash of' },
+    tops.map((top) =>
+      el('a', {
+        href: trashHash(top),
+        'aria-current': top.Space === space && 'page',
+        'aria-label': `Trash of ${titleOf(top)}`,
+      }, titleOf(top))
+    ));
 }
 
 function pastNotice(currentView) {
@@ -112,49 +125,66 @@ function used({ folder }) {
     return 'Storage';
   }
   const hasQuota = space.Quota !== null;
-  return [hasQuota && el('progress', { max: space.Quota, value: space.Used, 'aria-hidden': 'true' }),
-    bytes(space.Used), hasQuota && ` of ${bytes(space.Quota)}`, ' used',
+  return [
+    hasQuota && el('progress', { max: space.Quota, value: space.Used, 'aria-hidden': 'true' }),
+    bytes(space.Used),
+    hasQuota && ` of ${bytes(space.Quota)}`,
+    ' used',
     space.IsGroup && ` by ${space.DisplayName || space.Name}`,
-    space.HistoryCutAt && el('span', { class: 'badge warn' }, 'Versions removed')];
+    space.HistoryCutAt && el('span', { class: 'badge warn' }, 'Versions removed'),
+  ];
 }
 
 function crumbs({ past, folder = past, title, space, group }) {
   const crumb = (href, text) => el('span', {}, el('a', { href }, text), icon('right'));
-  return el('nav', { class: 'crumbs', 'aria-label': 'Folders' },
-    group && crumb(trashHash({ Space: space }), 'Trash'),
+  return el('nav', { class: 'crumbs', 'aria-label': 'Folders' }, group && crumb(trashHash({ Space: space }), 'Trash'),
     folder && isReceived(folder) && crumb('#received', 'Shared with me'),
     folder && foldersAbove(folder).map((above) => crumb(folderHash({ ...above, at: folder.at }), titleOf(above))),
     el('h1', {}, title));
 }
 
 /** A button that shows only its icon on a narrow screen. */
-const terse = (label, picture, click) => el('button', { type: 'button', class: 'button terse', 'aria-label': label,
-  title: label, click }, icon(picture), el('span', {}, label));
+const terse = (label, picture, click) =>
+  el('button', { type: 'button', class: 'button terse', 'aria-label': label, title: label, click }, icon(picture),
+    el('span', {}, label));
 
 function folderButtons(currentView, uploads) {
   const { folder, items } = currentView();
   const forFolder = (label, picture, act) => terse(label, picture, () => act(currentView().folder));
   const chooseUpload = ({ currentTarget }) => openMenu(currentTarget, 'Upload', [[
     { label: 'Files', icon: 'file', run: () => uploads.chooseFiles() },
-    { label: 'A folder', icon: 'folder', run: () => uploads.chooseFolder() }]]);
-  return [mayShare(folder) && folder.Path !== '' && forFolder('Share folder', 'link', share),
+    { label: 'A folder', icon: 'folder', run: () => uploads.chooseFolder() },
+  ]]);
+  return [
+    mayShare(folder) && folder.Path !== '' && forFolder('Share folder', 'link', share),
     folder.Path === '' && isOwn(folder) && folder.Space !== account.name
-      && forFolder('Members', 'people', ({ Space }) => location.assign(`../account/#groups/${Space}`)),
-    isEncrypted(folder) && forFolder('Encryption', 'key',
+    && forFolder('Members', 'people', ({ Space }) => location.assign(`../account/#groups/${Space}`)),
+    isEncrypted(folder)
+    && forFolder('Encryption', 'key',
       (current) => openKeys(current, isManager(current) && current.Path === '' && currentView().items.length === 0)),
     may('see', folder) && forFolder('Activity', 'clock', openActivity),
     mayRewind(folder) && forFolder('Rewind', 'rewind', openRewind),
     may('add', folder) && may('see', folder) && newButton(currentView),
-    may('add', folder) && el('button', { type: 'button', class: items.length > 0 ? 'button primary' : 'button',
-      'aria-haspopup': 'menu', click: chooseUpload }, icon('upload'), 'Upload')];
+    may('add', folder)
+    && el('button', {
+      type: 'button',
+      class: items.length > 0 ? 'button primary' : 'button',
+      'aria-haspopup': 'menu',
+      click: chooseUpload,
+    }, icon('upload'), 'Upload'),
+  ];
 }
 
 function newButton(currentView) {
   const opener = terse('New', 'plus', () => {
     const { folder } = currentView();
-    openMenu(opener, 'New', [[{ label: 'New folder', icon: 'folder', run: () => createFolder(folder) },
-      may('read', folder) && may('change', folder)
-        && { label: 'New text file', icon: 'edit', run: () => createTextFile(folder) }].filter(Boolean)]);
+    openMenu(opener, 'New', [
+      [
+        { label: 'New folder', icon: 'folder', run: () => createFolder(folder) },
+        may('read', folder) && may('change', folder)
+        && { label: 'New text file', icon: 'edit', run: () => createTextFile(folder) },
+      ].filter(Boolean),
+    ]);
   });
   opener.ariaHasPopup = 'menu';
   return opener;
@@ -162,19 +192,29 @@ function newButton(currentView) {
 
 function placeholder(currentView, uploads) {
   const view = currentView();
-  const card = empty(...view.empty);
+  const [picture, title, text] = view.empty;
+  const card = empty(picture, title, text);
   const takesUploads = Boolean(view.folder && may('add', view.folder));
   card.classList.toggle('takes-uploads', takesUploads);
   card.append(el('div', { class: 'actions' }, view.nextStep, takesUploads && [
     button('Choose files', () => uploads.chooseFiles(), 'primary'),
-    button('Choose a folder', () => uploads.chooseFolder())]));
+    button('Choose a folder', () => uploads.chooseFolder()),
+  ]));
   if (view.folder && mayRewind(view.folder) && hasHistory(view.folder)) {
-    card.append(el('button', { type: 'button', class: 'button quiet', click: () => openRewind(currentView().folder) },
-      icon('rewind'), 'Files missing? Rewind this folder'));
+    card.append(
+      el('button', { type: 'button', class: 'button quiet', click: () => openRewind(currentView().folder) },
+        icon('rewind'), 'Files missing? Rewind this folder'),
+    );
   }
   if (view.folder?.Path === '' && isManager(view.folder) && !isEncrypted(view.folder)) {
-    card.append(el('button', { type: 'button', class: 'button quiet', 'data-space': view.folder.Space,
-      click: () => encrypt(view.folder) }, icon('lock'), 'Encrypt this space'));
+    card.append(
+      el('button', {
+        type: 'button',
+        class: 'button quiet',
+        'data-space': view.folder.Space,
+        click: () => encrypt(view.folder),
+      }, icon('lock'), 'Encrypt this space'),
+    );
   }
   return card;
 }

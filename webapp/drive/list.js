@@ -1,6 +1,6 @@
 // The list of a view, with its selection and shortcuts. One row is active: only that row is reached with Tab.
 
-import { el, replaceIfChanged } from '../shared/dom.js';
+import { el, find, replaceIfChanged, targetOf } from '../shared/dom.js';
 import { count, plural } from '../shared/format.js';
 import { iconButton } from '../shared/forms.js';
 import { icon } from '../shared/icons.js';
@@ -52,14 +52,14 @@ export function showUploads(next) {
   uploads = next;
   const uploadEntries = new Map(uploads.map((upload) => {
     const key = upload.name + (upload.isFolder ? '/' : '');
-    return [key, { key, upload }];
+    return [key, { key, upload, stored: undefined }];
   }));
   for (const item of items.filter(({ key }) => uploadEntries.has(key))) {
     uploadEntries.get(item.key).stored = item;
   }
   entries = [...uploadEntries.values(), ...items.filter(({ key }) => !uploadEntries.has(key))];
   list.hidden = entries.length === 0;
-  table.ariaRowCount = entries.length + 1;
+  table.ariaRowCount = String(entries.length + 1);
   activate(indexOf(activeKey) < 0 ? active : indexOf(activeKey));
   if (hadFocus && !body.contains(document.activeElement)) {
     focusList();
@@ -122,16 +122,24 @@ function goTo(index) {
 }
 
 function rowId(entry) {
-  return JSON.stringify([view.hash, entry.key, rowWindow.isGrid,
-    entry.upload ? Boolean(entry.stored)
-      : [entry.ModifiedAt, entry.ETag, entry.Size, entry.Name, entry.Id, isFavourite(entry),
-        view.column.text(entry)]]);
+  return JSON.stringify([
+    view.hash,
+    entry.key,
+    rowWindow.isGrid,
+    entry.upload
+      ? Boolean(entry.stored)
+      : [entry.ModifiedAt, entry.ETag, entry.Size, entry.Name, entry.Id, isFavourite(entry), view.column.text(entry)],
+  ]);
 }
 
 function createRow(entry) {
-  return entry.upload ? uploadRow(entry, (event) => entries[rowIndexOf(event)].upload.cancel())
-    : itemRow(entry, view,
-      { isGrid: rowWindow.isGrid, onSelect: toggle, onMenu: (opener) => showMenu([entry], opener) });
+  return entry.upload
+    ? uploadRow(entry, (event) => entries[rowIndexOf(event)].upload.cancel())
+    : itemRow(entry, view, {
+      isGrid: rowWindow.isGrid,
+      onSelect: toggle,
+      onMenu: (opener) => showMenu([entry], opener),
+    });
 }
 
 function updateRow(row, entry, index) {
@@ -149,8 +157,14 @@ function updateRow(row, entry, index) {
 }
 
 function drawColumns() {
-  columns.replaceChildren(...columnTitles(view,
-    { isGrid: rowWindow.isGrid, onSelectAll: selectAll, onSort: sort, onSwitchLayout: switchLayout }));
+  columns.replaceChildren(
+    ...columnTitles(view, {
+      isGrid: rowWindow.isGrid,
+      onSelectAll: selectAll,
+      onSort: sort,
+      onSwitchLayout: switchLayout,
+    }),
+  );
 }
 
 function sort(column) {
@@ -158,7 +172,7 @@ function sort(column) {
   drawColumns();
   showList(view, uploads);
   activate(0);
-  columns.querySelector('[aria-sort] button').focus();
+  find(columns, '[aria-sort] button').focus();
 }
 
 function setLayout(isGrid) {
@@ -175,7 +189,7 @@ function switchLayout() {
   if (index > 0) {
     scrollBy(0, body.getBoundingClientRect().top + rowWindow.offsetOf(index));
   }
-  columns.querySelector('[data-column=actions] button').focus({ preventScroll: true });
+  find(columns, '[data-column=actions] button').focus({ preventScroll: true });
 }
 
 function showMenu(targets, opener, event) {
@@ -207,15 +221,19 @@ function drawBar(selected) {
   const hadFocus = bar.contains(document.activeElement);
   const run = (label) => actionsFor(selectedItems(), view).flat().find((action) => action.label === label).run();
   bar.hidden = selected.length === 0;
-  const isChanged = replaceIfChanged(bar, el('p', {}, text), el('div', {}, actions.map((action) => el('button',
-    { type: 'button', class: 'button quiet', title: action.label, click: () => run(action.label) },
-    icon(action.icon), el('span', {}, action.label)))),
-  iconButton('remove', 'Clear', 'selection', () => selectAll(false)));
+  const isChanged = replaceIfChanged(bar, el('p', {}, text),
+    el('div', {},
+      actions.map((action) =>
+        el('button', { type: 'button', class: 'button quiet', title: action.label, click: () => run(action.label) },
+          icon(action.icon), el('span', {}, action.label))
+      )), iconButton('remove', 'Clear', 'selection', () => selectAll(false)));
   if (hadFocus && isChanged) {
     focusList();
   }
-  Object.assign(columns.querySelector('input'), { checked: !bar.hidden && selected.length === items.length,
-    indeterminate: !bar.hidden && selected.length < items.length });
+  Object.assign(columns.querySelector('input'), {
+    checked: !bar.hidden && selected.length === items.length,
+    indeterminate: !bar.hidden && selected.length < items.length,
+  });
   replaceIfChanged(document.getElementById('spoken'), text);
 }
 
@@ -225,7 +243,7 @@ function stepOf(key) {
 }
 
 body.addEventListener('dragstart', (event) => {
-  if (event.target.parentElement === body) { // not selected text
+  if (targetOf(event).parentElement === body) { // not selected text
     activate(rowIndexOf(event));
     startDrag(event, selectionOr(entries[active]));
   }
@@ -239,20 +257,20 @@ body.addEventListener('keydown', (event) => {
     if (event.shiftKey) {
       select(range(from, active), true);
     }
-  } else if (event.key === ' ' && event.target.matches('a')) {
+  } else if (event.key === ' ' && targetOf(event).matches('a')) {
     event.preventDefault();
     toggle(event);
   }
 });
 body.addEventListener('click', (event) => {
-  if (event.shiftKey && event.target.matches('a')) {
+  if (event.shiftKey && targetOf(event).matches('a')) {
     event.preventDefault();
     toggle(event);
   }
 });
 body.addEventListener('contextmenu', (event) => {
   const entry = entries[rowIndexOf(event)];
-  const opener = event.target.closest('[role=row]').querySelector('[aria-haspopup]');
+  const opener = targetOf(event).closest('[role=row]').querySelector('[aria-haspopup]');
   const show = () => showMenu(selectionOr(entry), opener, event);
   if (opener) {
     event.preventDefault();

@@ -13,38 +13,69 @@ const step = (label, act) => button(label, () => Promise.resolve(act()).then(rel
 
 /** For each state of a space: the heading, the text, and the next step. */
 const STATES = {
-  locked: () => ['These files are encrypted', 'Unlock them with your encryption password. They stay unlocked until '
-    + 'you reload or close this page.', step('Unlock', askToUnlock)],
-  unsupported: () => ['Encrypted files need https', 'Browsers can decrypt only on a page that comes over https or '
-    + 'from localhost. Open this page over https, or use the command apidrive.', el('span')],
-  needsPassword: () => ['These files are encrypted', 'First choose an encryption password. Then a member can give you '
-    + 'the key.', step('Choose a password', () => askForFirstPassword(account.name))],
-  waiting: async () => ['You do not have the key yet', 'Ask a member to open these files and choose “Encryption”. '
-    + 'Tell them this fingerprint, in person or by phone.', await withFingerprint(step('Check again', () => {}))],
-  offered: async (space) => [`${offerOf(space).sender} gave you the key`,
+  locked: () => [
+    'These files are encrypted',
+    'Unlock them with your encryption password. They stay unlocked until '
+    + 'you reload or close this page.',
+    step('Unlock', askToUnlock),
+  ],
+  unsupported: () => [
+    'Encrypted files need https',
+    'Browsers can decrypt only on a page that comes over https or '
+    + 'from localhost. Open this page over https, or use the command apidrive.',
+    el('span'),
+  ],
+  needsPassword: () => [
+    'These files are encrypted',
+    'First choose an encryption password. Then a member can give you '
+    + 'the key.',
+    step('Choose a password', () => askForFirstPassword(account.name)),
+  ],
+  waiting: async () => [
+    'You do not have the key yet',
+    'Ask a member to open these files and choose “Encryption”. '
+    + 'Tell them this fingerprint, in person or by phone.',
+    await withFingerprint(step('Check again', () => {})),
+  ],
+  offered: async (space) => [
+    `${offerOf(space).sender} gave you the key`,
     `Check ${offerOf(space).sender}’s fingerprint before you use the key. Your own fingerprint is:`,
-    await withFingerprint(step('Compare fingerprint', () => askToAccept(space)))],
-  keyChanged: (space) => ['The encryption here has changed', 'These files were encrypted. Now the server reports '
+    await withFingerprint(step('Compare fingerprint', () => askToAccept(space))),
+  ],
+  keyChanged: (space) => [
+    'The encryption here has changed',
+    'These files were encrypted. Now the server reports '
     + 'another key, or none. Ask the members whether one of them did this. Until then, nothing is sent.',
-  button('I know of this change', () => confirmAction('Accept this change?', 'If no member made this change, the '
-      + 'server can read what you store here.', 'Accept change', () => {
-    forget(space);
-    reload();
-  }))],
+    button('I know of this change', () =>
+      confirmAction('Accept this change?', 'If no member made this change, the '
+        + 'server can read what you store here.', 'Accept change', () => {
+        forget(space);
+        reload();
+      })),
+  ],
 };
 
 /** Returns the view of an encrypted space that is not open; null for any other space. */
 export async function lockedView(Space) {
   const content = await STATES[stateOf(Space)]?.(Space);
   content?.[2].setAttribute('data-space', Space); // the page keeps an element that looks unchanged, with its listener
-  return content ? { title: titleOf({ Space, Path: '' }), lockedSpace: Space, items: [], column: {},
-    empty: ['lock', content[0], content[1]], nextStep: content[2] } : null;
+  return content
+    ? {
+      title: titleOf({ Space, Path: '' }),
+      lockedSpace: Space,
+      items: [],
+      column: {},
+      empty: ['lock', content[0], content[1]],
+      nextStep: content[2],
+    }
+    : null;
 }
 
 export const encrypt = (folder) => askToEncrypt(folder.Space, titleOf(folder), account.name).then(reload);
 
-export const openKeys = (folder, isEmpty) => showKeys(folder.Space, isEmpty)
-  .then(reload, (failure) => toast(sentence(failure.message), { stays: true }));
+export const openKeys = (folder, isEmpty) =>
+  showKeys(folder.Space, isEmpty)
+    .then(reload, (failure) => toast(sentence(failure.message), { stays: true }));
 
-const withFingerprint = async (next) => el('div', { class: 'key-part' }, code(await ownFingerprint()),
-  el('div', {}, next));
+const withFingerprint = async (next) =>
+  el('div', { class: 'key-part' }, code(await ownFingerprint()), el('div', {}, next));

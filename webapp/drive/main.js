@@ -13,9 +13,8 @@ import { currentAddress, goToSignIn, keyInParent, parentOf } from './address.js'
 import { closeDetails, updateDetails } from './details.js';
 import { follow } from './follow.js';
 import { setUpFrame, showFrame } from './frame.js';
-import {
-  focusList, keepScrollPosition, reveal, runShortcut, selectAll, selectKey, showList, showUploads,
-} from './list.js';
+import { focusList, keepScrollPosition, reveal, runShortcut, selectAll, selectKey, showList,
+  showUploads } from './list.js';
 import { closeFile, openFile } from './open-file.js';
 import { resumeRewind } from './rewind/progress.js';
 import { showSearchControls } from './search/controls.js';
@@ -65,7 +64,7 @@ function navigate({ oldURL }) {
   closeFile();
   showSearchText();
   if (address.hash !== view?.hash || main.ariaBusy) {
-    document.querySelectorAll('dialog.sheet').forEach((dialog) => dialog.close());
+    [...document.querySelectorAll('dialog')].filter((one) => one.matches('.sheet')).forEach((one) => one.close());
     load();
   }
   if (address.hash === view?.hash && address.open) {
@@ -145,20 +144,35 @@ async function viewAfter(failure, hash) {
     goToSignIn();
   }
   if (isGone(failure)) {
-    return { ...blank, title: 'Not found', nextStep: el('a', { class: 'button primary', href: '#' }, 'Go to my files'),
-      empty: ['folder', 'This folder is not here', 'It was moved or deleted, or it is not shared with you.'] };
+    return {
+      ...blank,
+      title: 'Not found',
+      nextStep: el('a', { class: 'button primary', href: '#' }, 'Go to my files'),
+      empty: ['folder', 'This folder is not here', 'It was moved or deleted, or it is not shared with you.'],
+    };
   }
   if (failure instanceof DriveUnavailable) {
     const failedLoad = latestLoad;
     setTimeout(() => failedLoad === latestLoad && load(), RETRY_PAUSE);
   }
   if (hash === view?.hash && !view.nextStep) {
-    return { ...view, retry: button('Try again', load),
-      about: `This list may be out of date. ${sentence(failure.message)}` };
+    return {
+      ...view,
+      retry: button('Try again', load),
+      about: `This list may be out of date. ${sentence(failure.message)}`,
+    };
   }
-  return { ...blank, title: 'Files', nextStep: button('Try again', load, 'primary'),
-    empty: ['server', ...(failure instanceof DriveUnavailable ? UNAVAILABLE
-      : ['This cannot be loaded now', sentence(failure.message)])] };
+  return {
+    ...blank,
+    title: 'Files',
+    nextStep: button('Try again', load, 'primary'),
+    empty: [
+      'server',
+      ...(failure instanceof DriveUnavailable
+        ? UNAVAILABLE
+        : ['This cannot be loaded now', sentence(failure.message)]),
+    ],
+  };
 }
 
 async function showStored(file) {

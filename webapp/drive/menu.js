@@ -15,17 +15,27 @@ export function openMenu(opener, title, groups, event = null) {
     menu.hidePopover();
     opener.focus({ preventScroll: true });
   };
-  const entry = (action) => el('button', { type: 'button', role: 'menuitem', 'aria-label': action.label,
-    'aria-keyshortcuts': action.shortcut, click: () => {
-      close();
-      action.run();
-    } }, icon(action.icon), action.label,
-  action.shortcut && el('kbd', { 'aria-hidden': 'true' }, action.shortcut.replace('Delete', 'Del')));
-  const menu = el('div', { class: 'menu', popover: true, role: 'menu', 'aria-label': title,
+  const entry = (action) =>
+    el('button', {
+      type: 'button',
+      role: 'menuitem',
+      'aria-label': action.label,
+      'aria-keyshortcuts': action.shortcut,
+      click: () => {
+        close();
+        action.run();
+      },
+    }, icon(action.icon), action.label,
+      action.shortcut && el('kbd', { 'aria-hidden': 'true' }, action.shortcut.replace('Delete', 'Del')));
+  const menu = el('div', {
+    class: 'menu',
+    popover: true,
+    role: 'menu',
+    'aria-label': title,
     keydown: (press) => handleKey(press, close),
-    toggle: ({ newState }) => newState === 'closed' && menu.remove() },
-  el('p', { 'aria-hidden': 'true' }, title),
-  groups.filter((group) => group.length > 0).flatMap((group) => [el('hr'), ...group.map(entry)]));
+    toggle: ({ newState }) => newState === 'closed' && menu.remove(),
+  }, el('p', { 'aria-hidden': 'true' }, title),
+    groups.filter((group) => group.length > 0).flatMap((group) => [el('hr'), ...group.map(entry)]));
   document.getElementById('main').append(menu);
   menu.showPopover();
   const { right, bottom } = opener.getBoundingClientRect();

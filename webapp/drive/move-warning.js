@@ -22,14 +22,17 @@ export function moveWarning(items, folder) {
     return closing;
   }
   const isByCopy = [folder, ...leaving].some(({ Space }) => Space === PUBLIC);
-  const moving = account.shares.filter((share) => leaving.some((item) => contains(item, share)) && isValid(share)
-    && !isBucket(share));
+  const moving = account.shares.filter((share) =>
+    leaving.some((item) => contains(item, share)) && isValid(share)
+    && !isBucket(share)
+  );
   const ownName = account.spaces.find(({ Name }) => Name === account.name).DisplayName;
   const isCertain = (share) => isByCopy || share.CreatedBy === ownName; // the rights of others are unknown here
   const keepsOwn = !isByCopy && (mayShare(folder) || account.isAdministrator);
   return [
     ...closing,
-    isByCopy ? warning('Links, shares and earlier versions do not move here. They go to the trash with the original.')
+    isByCopy
+      ? warning('Links, shares and earlier versions do not move here. They go to the trash with the original.')
       : el('p', { class: 'soft' }, 'Earlier versions move here too.'),
     !isByCopy && leaving.some(isReceived) && warning('Any links and shares end, unless their owner may share here.'),
     ...shareList('These links and shares end:', keepsOwn ? [] : moving.filter(isCertain)),
@@ -37,6 +40,14 @@ export function moveWarning(items, folder) {
   ];
 }
 
-const shareList = (text, shares) => (shares.length === 0 ? [] : [warning(text), el('ul', { class: 'ending-shares' },
-  shares.slice(0, MOST_NAMED).map((share) => el('li', {}, `${subjectOf(share)}: “${nameOf(share)}”`)),
-  shares.length > MOST_NAMED && el('li', {}, `and ${count(shares.length - MOST_NAMED)} more`))]);
+const shareList = (
+  text,
+  shares,
+) => (shares.length === 0
+  ? []
+  : [
+    warning(text),
+    el('ul', { class: 'ending-shares' },
+      shares.slice(0, MOST_NAMED).map((share) => el('li', {}, `${subjectOf(share)}: “${nameOf(share)}”`)),
+      shares.length > MOST_NAMED && el('li', {}, `and ${count(shares.length - MOST_NAMED)} more`)),
+  ]);

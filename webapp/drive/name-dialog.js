@@ -17,9 +17,15 @@ const stemOf = (name) => name.replace(/(?<=.)\.\w+$/, '');
 export function askName({ title, label, name = '', notes = [] }, act) {
   const dialog = openDialog(title);
   const warning = el('p', { class: 'name-warning', role: 'status' }, name && windowsWarning(name));
-  const nameField = field('Name', { name: 'name', value: name, required: true, ...VERBATIM, input: ({ target }) => {
-    warning.textContent = windowsWarning(target.value.trim());
-  } });
+  const nameField = field('Name', {
+    name: 'name',
+    value: name,
+    required: true,
+    ...VERBATIM,
+    input: ({ target }) => {
+      warning.textContent = windowsWarning(target.value.trim());
+    },
+  });
   let result = null;
   const buttons = [button('Cancel', dialog.close, 'quiet'), submit(label)];
   dialog.show(form([nameField, warning, ...notes], buttons, async (values) => {

@@ -36,19 +36,31 @@ async function openNews() {
   const { Shares, Arrivals, StoppedLinks, Until } = news;
   const dialog = openDialog('News');
   const items = [
-    ...Shares.map((share) => ({ ...share, At: share.CreatedAt, about: `${share.CreatedBy} shared this with you`,
-      href: isFolder(share) ? folderHash(share) : '#received' })),
+    ...Shares.map((share) => ({
+      ...share,
+      At: share.CreatedAt,
+      about: `${share.CreatedBy} shared this with you`,
+      href: isFolder(share) ? folderHash(share) : '#received',
+    })),
     ...Arrivals.map((arrival) => ({ ...arrival, about: aboutArrival(arrival), href: folderHash(arrival) })),
-    ...StoppedLinks.map((stopped) => ({ ...stopped, Path: '', href: isOwn(stopped) ? '#shared' : '../admin/#shares',
-      about: `${plural(stopped.Links, 'link')} of ${stopped.Owner} stopped working, until you take over` })),
-  ].sort((one, other) => new Date(other.At) - new Date(one.At));
-  dialog.show(el('ul', { class: 'rows shares', click: ({ target }) => target.closest('a') && dialog.close() },
-    items.map((item) => row({ tile: tileOf(item), name: nameOf(item), href: item.href,
-      about: `${item.about} · ${date(item.At)}` }))));
+    ...StoppedLinks.map((stopped) => ({
+      ...stopped,
+      Path: '',
+      href: isOwn(stopped) ? '#shared' : '../admin/#shares',
+      about: `${plural(stopped.Links, 'link')} of ${stopped.Owner} stopped working, until you take over`,
+    })),
+  ].sort((one, other) => new Date(other.At).getTime() - new Date(one.At).getTime());
+  dialog.show(
+    el('ul', { class: 'rows shares', click: ({ target }) => target.closest('a') && dialog.close() },
+      items.map((item) =>
+        row({ tile: tileOf(item), name: nameOf(item), href: item.href, about: `${item.about} · ${date(item.At)}` })
+      )),
+  );
   await send('POST', drive('account/news/seen'), { Until }).catch(() => {}); // then they appear again
   await dialog.closed;
   await load();
 }
 
-const aboutArrival = ({ Files, Senders }) => `${plural(Files, 'file')} arrived `
+const aboutArrival = ({ Files, Senders }) =>
+  `${plural(Files, 'file')} arrived `
   + (Senders.length > 0 ? `from ${Senders.map((name) => `“${name}”`).join(', ')}` : 'through a link');

@@ -29,10 +29,13 @@ export async function openFile(key, cameFromList) {
     return;
   }
   const sources = files.map((file) => (isEncrypted(file) ? viewable(file) : { ...file, url: fileUrl(file, {}) }));
-  const opened = openViewer(sources, index, { actionsFor, onMove: (next) => {
-    index = next;
-    history.replaceState(null, '', previewHash(files[index]));
-  } });
+  const opened = openViewer(sources, index, {
+    actionsFor,
+    onMove: (next) => {
+      index = next;
+      history.replaceState(null, '', previewHash(files[index]));
+    },
+  });
   viewer = opened;
   await opened.closed;
   if (viewer === opened) { // the user closed it, not a change of the address
@@ -46,10 +49,14 @@ export async function openFile(key, cameFromList) {
   }
 }
 
-const actionsFor = (file) => [
-  mayEdit(file) && { label: 'Edit', icon: 'edit', run: () => editAndReload(file) },
-  mayShare(file) && { label: 'Share', icon: 'link', run: () => share(file) },
-].filter(Boolean);
+function actionsFor(file) {
+  /** @type {import('../shared/viewer.js').Action[]} */
+  const actions = [
+    mayEdit(file) && { label: 'Edit', icon: 'edit', run: () => editAndReload(file) },
+    mayShare(file) && { label: 'Share', icon: 'link', run: () => share(file) },
+  ];
+  return actions.filter(Boolean);
+}
 
 async function editAndReload(file) {
   await edit(file);

@@ -11,11 +11,28 @@ const MOST_SHOWN = 5;
 
 /** `excluded` are the names that are not suggested. */
 export function peopleField(label, excluded) {
-  const list = el('ul', { id: 'people', role: 'listbox', 'aria-label': 'Suggestions', hidden: true,
-    mousedown: (event) => event.preventDefault() }); // the field keeps the focus
-  const labelled = field(label, { name: 'name', required: true, maxlength: 254, placeholder: 'Name or e-mail address',
-    ...VERBATIM, role: 'combobox', 'aria-controls': 'people', 'aria-expanded': 'false', 'aria-autocomplete': 'list',
-    input: suggestSoon, click: suggestSoon, blur: close, keydown: onKey });
+  const list = el('ul', {
+    id: 'people',
+    role: 'listbox',
+    'aria-label': 'Suggestions',
+    hidden: true,
+    mousedown: (event) => event.preventDefault(),
+  }); // the field keeps the focus
+  const labelled = field(label, {
+    name: 'name',
+    required: true,
+    maxlength: 254,
+    placeholder: 'Name or e-mail address',
+    ...VERBATIM,
+    role: 'combobox',
+    'aria-controls': 'people',
+    'aria-expanded': 'false',
+    'aria-autocomplete': 'list',
+    input: suggestSoon,
+    click: suggestSoon,
+    blur: close,
+    keydown: onKey,
+  });
   const input = labelled.control;
   let timer;
   let active = -1;
@@ -38,20 +55,27 @@ export function peopleField(label, excluded) {
   }
 
   function show(people) {
-    list.replaceChildren(...people.map(({ Name, DisplayName, IsGroup }, index) =>
-      el('li', { id: `person-${index}`, role: 'option', click: () => {
-        input.value = Name;
-        close();
-      } }, IsGroup ? iconTile('people') : faceTile(DisplayName), el('span', {}, DisplayName),
-      el('small', {}, [DisplayName !== Name && Name, IsGroup && 'group'].filter(Boolean).join(' · ')))));
+    list.replaceChildren(
+      ...people.map(({ Name, DisplayName, IsGroup }, index) =>
+        el('li', {
+          id: `person-${index}`,
+          role: 'option',
+          click: () => {
+            input.value = Name;
+            close();
+          },
+        }, IsGroup ? iconTile('people') : faceTile(DisplayName), el('span', {}, DisplayName),
+          el('small', {}, [DisplayName !== Name && Name, IsGroup && 'group'].filter(Boolean).join(' · ')))
+      ),
+    );
     list.hidden = people.length === 0;
-    input.ariaExpanded = !list.hidden;
+    input.ariaExpanded = String(!list.hidden);
     activate(-1);
   }
 
   function activate(index) {
     active = index;
-    [...list.children].forEach((item, at) => item.setAttribute('aria-selected', at === index));
+    [...list.children].forEach((item, at) => item.setAttribute('aria-selected', String(at === index)));
     input.setAttribute('aria-activedescendant', list.children[index]?.id ?? '');
   }
 
@@ -60,7 +84,7 @@ export function peopleField(label, excluded) {
     const action = length === 0 ? { ArrowDown: suggestSoon }[event.key] : {
       ArrowDown: () => activate((active + 1) % length),
       ArrowUp: () => activate((active > 0 ? active : length) - 1),
-      Enter: active >= 0 && (() => list.children[active].click()),
+      Enter: active >= 0 && (() => list.querySelectorAll('li')[active].click()),
       Escape: close,
     }[event.key];
     if (action) {

@@ -12,9 +12,14 @@ import { publicWarning } from './move-warning.js';
 import { askNewFolder } from './name-dialog.js';
 import { byName } from './sorting.js';
 
+/** @import { Place } from './address.js' */
+
 /**
  * Resolves with a folder outside of `items` that passes `isAllowed`, or with null if the user cancels. `warningFor`
  * returns the elements to show for a folder.
+ * @param {{title: string, label: string, items: Place[], isAllowed?: (folder: Place) => boolean,
+ *   warningFor?: (folder: Place) => Node[]}} question
+ * @returns {Promise<Place | null>}
  */
 export function pickFolder({ title, label, items, isAllowed = () => true, warningFor = () => [] }) {
   const dialog = openDialog(title);
@@ -22,26 +27,34 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
   let wanted = null;
 
   const isReachable = (folder) => items.every((item) => canTransfer(item, folder));
-  const choice = (folder) => el('button', { type: 'button', class: 'choose', click: () => showFolder(folder) },
-    folderTile(), el('span', { class: 'named' }, titleOf(folder)), icon('right'));
+  const choice = (folder) =>
+    el('button', { type: 'button', class: 'choose', click: () => showFolder(folder) }, folderTile(),
+      el('span', { class: 'named' }, titleOf(folder)), icon('right'));
   const choices = (folders) => {
     const outside = folders.filter((folder) => !items.some((item) => contains(item, folder)));
     return outside.length > 0 ? outside.map(choice) : el('p', { class: 'soft' }, 'There are no folders in here.');
   };
-  const buttons = (folder) => el('div', { class: 'buttons picker-buttons' },
-    folder && button('New folder', async () => showFolder(await askNewFolder(folder) ?? folder)),
-    button('Cancel', dialog.close, 'quiet'),
-    el('button', { type: 'button', class: 'button primary', disabled: !folder || !isAllowed(folder), click: () => {
-      chosen = folder;
-      dialog.close();
-    } }, label));
+  const buttons = (folder) =>
+    el('div', { class: 'buttons picker-buttons' },
+      folder && button('New folder', async () => showFolder(await askNewFolder(folder) ?? folder)),
+      button('Cancel', dialog.close, 'quiet'),
+      el('button', {
+        type: 'button',
+        class: 'button primary',
+        disabled: !folder || !isAllowed(folder),
+        click: () => {
+          chosen = folder;
+          dialog.close();
+        },
+      }, label));
 
   function showTop() {
-    dialog.show(el('p', { class: 'place' }, 'All files'), el('div', { class: 'choices' },
-      choices([...topFolders(), ...account.received.filter(isFolder)].filter(takesFiles).filter(isReachable))),
-    !topFolders().every(isReachable)
-      && el('p', { class: 'soft' }, 'To bring files into or out of an encrypted space, download and upload them.'),
-    buttons(null));
+    dialog.show(el('p', { class: 'place' }, 'All files'),
+      el('div', { class: 'choices' },
+        choices([...topFolders(), ...account.received.filter(isFolder)].filter(takesFiles).filter(isReachable))),
+      !topFolders().every(isReachable)
+        && el('p', { class: 'soft' }, 'To bring files into or out of an encrypted space, download and upload them.'),
+      buttons(null));
   }
 
   async function showFolder(folder) {
@@ -51,10 +64,14 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
     const content = await listFolder(folder).then((listing) => choices(listing.items.filter(isFolder).sort(byName)),
       (failure) => el('p', { class: 'error' }, sentence(failure.message)));
     if (wanted === folder) {
-      dialog.show(el('p', { class: 'place' }, iconButton('left', 'Back', 'the folder above', up),
-        [...above, folder].map(titleOf).join(' › ')), el('div', { class: 'choices' }, content),
-      publicWarning(folder), ...warningFor(folder),
-      buttons(takesFiles(folder) && folder));
+      dialog.show(
+        el('p', { class: 'place' }, iconButton('left', 'Back', 'the folder above', up),
+          [...above, folder].map(titleOf).join(' › ')),
+        el('div', { class: 'choices' }, content),
+        publicWarning(folder),
+        ...warningFor(folder),
+        buttons(takesFiles(folder) && folder),
+      );
     }
   }
 

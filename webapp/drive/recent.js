@@ -11,7 +11,12 @@ export async function recent(accountLoaded) {
   const followed = [...new Set([account.name, ...account.spaces.map(({ Name }) => Name)])].slice(0, MOST_FOLLOWED);
   const cursor = await cursorOf(...followed);
   const { Entries } = await send('GET', drive('recent'));
-  return { title: 'Recent', column: { title: 'Location', text: locationOf }, isOrdered: true,
-    ...await itemsOfSpaces(Entries), isStale: async () => await cursorOf(...followed) !== cursor,
-    empty: ['clock', 'Nothing has changed yet', 'Files appear here when you or others add or change them.'] };
+  return {
+    title: 'Recent',
+    column: { title: 'Location', text: locationOf },
+    isOrdered: true,
+    ...await itemsOfSpaces(Entries),
+    isStale: async () => await cursorOf(...followed) !== cursor,
+    empty: ['clock', 'Nothing has changed yet', 'Files appear here when you or others add or change them.'],
+  };
 }

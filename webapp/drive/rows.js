@@ -26,15 +26,27 @@ const checkbox = (label, click) => el('label', {}, el('input', { type: 'checkbox
 export function columnTitles(view, { isGrid, onSort, onSelectAll, onSwitchLayout }) {
   const otherLayout = isGrid ? 'list' : 'grid';
   const direction = order.isAscending ? 'ascending' : 'descending';
-  const title = (column, content) => el('div', { role: 'columnheader', 'data-column': column,
-    'aria-sort': !view.isOrdered && column === order.column && direction }, content);
-  const sortable = (column, text) => title(column, view.isOrdered ? text
-    : el('button', { type: 'button', click: () => onSort(column) }, text, column === order.column && icon('right')));
-  return [cell('pick', checkbox('Select all', ({ target }) => onSelectAll(target.checked))), sortable('name', 'Name'),
-    title('note', view.column.title), view.isTrash ? cell('size') : sortable('size', 'Size'),
+  const title = (column, content) =>
+    el('div', {
+      role: 'columnheader',
+      'data-column': column,
+      'aria-sort': !view.isOrdered && column === order.column && direction,
+    }, content);
+  const sortable = (column, text) =>
+    title(column, view.isOrdered
+      ? text
+      : el('button', { type: 'button', click: () => onSort(column) }, text, column === order.column && icon('right')));
+  return [
+    cell('pick', checkbox('Select all', ({ target }) => onSelectAll(target.checked))),
+    sortable('name', 'Name'),
+    title('note', view.column.title),
+    view.isTrash ? cell('size') : sortable('size', 'Size'),
     sortable('changed', view.isTrash ? 'Removed' : 'Changed'),
-    title('actions', [el('span', { class: 'spoken' }, 'Actions'),
-      allowsGrid(view) && iconButton(otherLayout, `Show as ${otherLayout}`, view.title, onSwitchLayout)])];
+    title('actions', [
+      el('span', { class: 'spoken' }, 'Actions'),
+      allowsGrid(view) && iconButton(otherLayout, `Show as ${otherLayout}`, view.title, onSwitchLayout),
+    ]),
+  ];
 }
 
 export function itemRow(item, view, { isGrid, onSelect, onMenu }) {
@@ -48,7 +60,8 @@ export function itemRow(item, view, { isGrid, onSelect, onMenu }) {
     cell('note', note ? [view.column.icon && icon(view.column.icon(item)), el('span', { title: note }, note)] : null),
     cell('size', item.Size >= 0 && bytes(item.Size)),
     cell('changed', changed && el('time', { datetime: changed }, date(changed))),
-    cell('actions', view.isTrash ? button('Restore', () => restore([item]), '', item.Name)
+    cell('actions', view.isTrash
+      ? button('Restore', () => restore([item]), '', item.Name)
       : mayShare(item) && iconButton('link', 'Share', item.Name, () => share(item)), menuButton));
 }
 
@@ -74,11 +87,21 @@ function nameCell(item, href, isGrid = false) {
     showThumbnail(tile, thumbnail, RETRY_DELAYS);
   }
   return el('div', { role: 'rowheader', 'data-column': 'name' }, tile,
-    el(href ? 'a' : 'span', { class: 'file-name', href, title: item.Name, draggable: 'false',
-      'aria-description': isFolder(item) && 'folder' }, item.Name), item.Passage && passage(item.Passage),
-    isFavourite(item) && mark('star', 'Favourite'), lockTerms(item) && mark('lock', `Locked ${lockTerms(item)}`));
+    el(href ? 'a' : 'span', {
+      class: 'file-name',
+      href,
+      title: item.Name,
+      draggable: 'false',
+      'aria-description': isFolder(item) && 'folder',
+    }, item.Name), item.Passage && passage(item.Passage), isFavourite(item) && mark('star', 'Favourite'),
+    lockTerms(item) && mark('lock', `Locked ${lockTerms(item)}`));
 }
 
+/**
+ * @param {HTMLElement} tile
+ * @param {string} src
+ * @param {number[]} delays
+ */
 function showThumbnail(tile, src, [delay, ...laterDelays]) {
   const error = ({ target }) => {
     target.remove();
@@ -89,5 +112,5 @@ function showThumbnail(tile, src, [delay, ...laterDelays]) {
   tile.append(el('img', { loading: 'lazy', src, alt: '', error, load: ({ target }) => tile.replaceChildren(target) }));
 }
 
-const mark = (picture, label) => el('span',
-  { class: `row-mark ${picture}-mark`, role: 'img', title: label, 'aria-label': label }, icon(picture));
+const mark = (picture, label) =>
+  el('span', { class: `row-mark ${picture}-mark`, role: 'img', title: label, 'aria-label': label }, icon(picture));

@@ -2,7 +2,7 @@
 // page.css, forms.css and parts.css, and has an element #spoken.
 
 import { el } from '../shared/dom.js';
-import { button, form, iconButton, linkField, openDialog, submit } from '../shared/forms.js';
+import { button, form, iconButton, inputOf, linkField, openDialog, submit } from '../shared/forms.js';
 import { takeOverButton } from '../shared/hand-over.js';
 import { drive, send } from '../shared/http.js';
 import { faceTile, iconTile } from '../shared/icons.js';
@@ -10,9 +10,8 @@ import { row } from '../shared/parts.js';
 import { qrCode } from '../shared/qr.js';
 import { actionsOf, allShares, badgeOf, isActive, isBucket, nameOf, subjectOf, termsOf } from '../shared/shares.js';
 import { peopleField } from './people-field.js';
-import {
-  NO_RULES, chosenEnd, chosenRights, chosenTerms, endFields, linkFields, rightsField, withLimitForDownloads,
-} from './share-fields.js';
+import { NO_RULES, chosenEnd, chosenRights, chosenTerms, endFields, linkFields, rightsField,
+  withLimitForDownloads } from './share-fields.js';
 
 /**
  * Opens the dialog for {Space, Path}; the path of a folder is empty or ends in a slash. Resolves when the dialog is
@@ -23,8 +22,12 @@ export async function openShareDialog(target) {
   const rules = await send('GET', drive('shares/rules')).catch(() => NO_RULES); // the server checks them anyway
   const existing = el('div', { class: 'stack', 'aria-live': 'polite', hidden: true });
   const create = async (values, more) => {
-    const share = await send('POST', drive('shares'),
-      { ...target, Rights: chosenRights(values), EndsAt: chosenEnd(values), ...more });
+    const share = await send('POST', drive('shares'), {
+      ...target,
+      Rights: chosenRights(values),
+      EndsAt: chosenEnd(values),
+      ...more,
+    });
     await showExisting(existing, target, rules);
     return share;
   };
@@ -41,12 +44,14 @@ export async function openShareDialog(target) {
 }
 
 function linkPanel(target, rules, create) {
-  const settings = withLimitForDownloads(form([rightsField('Anyone with the link can', target), ...linkFields(rules)],
-    [submit('Create link')], async (values) => {
-      const share = await create(values, { Kind: 'link', ...chosenTerms(values) });
-      show(linkField('Your new link', share.Url, 'primary'), linkCode(share.Url),
-        el('div', { class: 'buttons' }, button('Create another link', () => show(settings))));
-    }));
+  const settings = withLimitForDownloads(
+    form([rightsField('Anyone with the link can', target), ...linkFields(rules)], [submit('Create link')],
+      async (values) => {
+        const share = await create(values, { Kind: 'link', ...chosenTerms(values) });
+        show(linkField('Your new link', share.Url, 'primary'), linkCode(share.Url),
+          el('div', { class: 'buttons' }, button('Create another link', () => show(settings))));
+      }),
+  );
   const panel = el('div', { class: 'stack' }, settings);
   const show = (...children) => {
     panel.replaceChildren(...children);
@@ -61,7 +66,7 @@ function peoplePanel(target, create) {
     rightsField('They can', target),
   ], [submit('Share')], async (values) => {
     await create(values, { Kind: 'account', With: values.name });
-    panel.elements.name.value = '';
+    inputOf(panel, 'name').value = '';
   });
   return panel;
 }
@@ -74,8 +79,11 @@ function openEditDialog(share, rules, onSaved) {
     ...isLink ? linkFields(rules, share) : [el('div', { class: 'columns' }, endFields(NO_RULES, share))],
     isLink && el('p', { class: 'soft' }, 'The link keeps its address.'),
   ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
-    await send('PATCH', drive(`shares/${share.Id}`),
-      { Rights: chosenRights(values), EndsAt: chosenEnd(values), ...isLink && chosenTerms(values) });
+    await send('PATCH', drive(`shares/${share.Id}`), {
+      Rights: chosenRights(values),
+      EndsAt: chosenEnd(values),
+      ...isLink && chosenTerms(values),
+    });
     dialog.close();
     await onSaved();
   });
@@ -86,7 +94,8 @@ const linkCode = (url) => qrCode(url, 'QR code of the link', 'Scan to open');
 
 /** People choose their display names, so only the name tells two of them apart. */
 const fullName = (share) => (share.WithDisplayName && share.WithDisplayName !== share.With
-  ? `${share.WithDisplayName} (${share.With})` : subjectOf(share));
+  ? `${share.WithDisplayName} (${share.With})`
+  : subjectOf(share));
 
 function shareTile(share) {
   if (isBucket(share)) {
@@ -99,15 +108,18 @@ function shareTile(share) {
 async function showExisting(box, target, rules) {
   const name = nameOf(target);
   const reload = () => showExisting(box, target, rules);
-  const shareRow = (share) => row(
-    { tile: shareTile(share), name: [fullName(share), ' ', badgeOf(share)], about: termsOf(share) },
-    share.Url && isActive(share) && iconButton('qr', 'QR code', name, () => openDialog(`Link to “${name}”`)
-      .show(linkField('Link', share.Url, 'primary'), linkCode(share.Url))),
-    share.MayTakeOver && takeOverButton([share], name, reload),
-    share.MayChange && iconButton('pen', 'Edit', fullName(share), () => openEditDialog(share, rules, reload)),
-    ...actionsOf(share, reload));
+  const shareRow = (share) =>
+    row(
+      { tile: shareTile(share), name: [fullName(share), ' ', badgeOf(share)], about: termsOf(share) },
+      share.Url && isActive(share) && iconButton('qr', 'QR code', name, () =>
+        openDialog(`Link to “${name}”`)
+          .show(linkField('Link', share.Url, 'primary'), linkCode(share.Url))),
+      share.MayTakeOver && takeOverButton([share], name, reload),
+      share.MayChange && iconButton('pen', 'Edit', fullName(share), () => openEditDialog(share, rules, reload)),
+      ...actionsOf(share, reload),
+    );
   try {
-    const shares = (await allShares('shares')).sort((one, other) => isActive(other) - isActive(one))
+    const shares = (await allShares('shares')).sort((one, other) => Number(isActive(other)) - Number(isActive(one)))
       .filter(({ Space, Path, IsInTrash }) => Space === target.Space && Path === target.Path && !IsInTrash);
     box.replaceChildren(el('h3', {}, 'Shared with'), el('ul', { class: 'rows shares' }, shares.map(shareRow)));
     box.hidden = shares.length === 0;

@@ -3,7 +3,7 @@
 
 import { el } from '../shared/dom.js';
 import { plural, until } from '../shared/format.js';
-import { VERBATIM, endField, endsAt, field, option } from '../shared/forms.js';
+import { VERBATIM, endField, endsAt, field, inputOf, option, valuesOf } from '../shared/forms.js';
 import { isFolder } from '../shared/shares.js';
 
 export const NO_RULES = { LinksNeedPassword: false, MaxLinkDays: null };
@@ -28,26 +28,34 @@ export function rightsField(legend, target, granted = READ[0].split(' ')) {
     Object.entries(RIGHTS).filter(([name]) => name !== 'add' || isFolder(target))
       .map(([name, label]) => option(label, { type: 'checkbox', name, checked: ticked.includes(name) })));
   const update = () => {
-    const { elements } = fields;
-    boxes.hidden = fields.querySelector('[name=rights]:checked').value !== CUSTOM[0];
-    elements.see.disabled = ['read', 'change', 'delete'].some((name) => elements[name].checked); // these imply see
-    elements.see.checked ||= elements.see.disabled;
+    const see = inputOf(fields, 'see');
+    boxes.hidden = fields.querySelector('[name=rights]:checked').getAttribute('value') !== CUSTOM[0];
+    see.disabled = ['read', 'change', 'delete'].some((name) => inputOf(fields, name).checked); // these imply see
+    see.checked ||= see.disabled;
   };
-  const fields = el('fieldset', { change: update }, el('legend', {}, legend), choices.map(([value, label, hint]) =>
-    option(label, { type: 'radio', name: 'rights', value, checked: value === chosen[0] }, hint)), boxes);
+  const fields = el('fieldset', { change: update }, el('legend', {}, legend),
+    choices.map(([value, label, hint]) =>
+      option(label, { type: 'radio', name: 'rights', value, checked: value === chosen[0] }, hint)
+    ), boxes);
   update();
   return fields;
 }
 
 export const chosenRights = (values) => (values.rights === CUSTOM[0]
-  ? Object.keys(RIGHTS).filter((name) => values[name]) : values.rights.split(' '));
+  ? Object.keys(RIGHTS).filter((name) => values[name])
+  : values.rights.split(' '));
 
 /** The field `days`, and the field `date`, which appears when the last option of `days` is chosen. */
 export function endFields({ MaxLinkDays: most }, share) {
   const days = endField();
   const choices = days.control;
-  const date = field('Last day',
-    { name: 'date', type: 'date', required: true, min: isoDay(Date.now()), max: most && isoDay(endsAt(most)) });
+  const date = field('Last day', {
+    name: 'date',
+    type: 'date',
+    required: true,
+    min: isoDay(Date.now()),
+    max: most && isoDay(endsAt(most)),
+  });
   if (most) {
     [...choices.options].filter(({ value }) => !value || Number(value) >= most).forEach((one) => one.remove());
     choices.append(el('option', { value: most }, `In ${plural(most, 'day')}`));
@@ -57,7 +65,7 @@ export function endFields({ MaxLinkDays: most }, share) {
     choices.prepend(el('option', { value: UNCHANGED }, until(share.EndsAt).replace('until', 'Still')));
     choices.value = UNCHANGED;
   } else if (share?.EndsAt && !most) {
-    choices.value = 7;
+    choices.value = '7';
   }
   choices.append(el('option', { value: ON_DATE }, 'On a date'));
   const update = () => {
@@ -69,7 +77,10 @@ export function endFields({ MaxLinkDays: most }, share) {
   return [days, date];
 }
 
-/** A time, null for no end, or undefined if the end stays as it is. */
+/**
+ * A time, null for no end, or undefined if the end stays as it is.
+ * @param {Record<string, string>} values
+ */
 export function chosenEnd({ days, date }) {
   if (days === UNCHANGED) {
     return undefined;
@@ -82,15 +93,25 @@ export function linkFields(rules, share) {
   const { HasPassword = false, MaxDownloads, Downloads = 0 } = share ?? {};
   const required = rules.LinksNeedPassword && !HasPassword;
   const placeholder = HasPassword ? 'Unchanged' : 'None';
-  const demands = [rules.LinksNeedPassword && 'have a password',
-    rules.MaxLinkDays && `end within ${plural(rules.MaxLinkDays, 'day')}`].filter(Boolean);
+  const demands = [
+    rules.LinksNeedPassword && 'have a password',
+    rules.MaxLinkDays && `end within ${plural(rules.MaxLinkDays, 'day')}`,
+  ].filter(Boolean);
   return [
     el('div', { class: 'columns' },
-      field(HasPassword ? 'New password' : 'Password',
-        { name: 'password', required, placeholder: required ? 'Required' : placeholder, ...VERBATIM }),
-      endFields(rules, share),
-      field('Download limit',
-        { name: 'limit', type: 'number', min: Math.max(1, Downloads), value: MaxDownloads, placeholder: 'No limit' })),
+      field(HasPassword ? 'New password' : 'Password', {
+        name: 'password',
+        required,
+        placeholder: required ? 'Required' : placeholder,
+        ...VERBATIM,
+      }), endFields(rules, share),
+      field('Download limit', {
+        name: 'limit',
+        type: 'number',
+        min: Math.max(1, Downloads),
+        value: MaxDownloads,
+        placeholder: 'No limit',
+      })),
     HasPassword && !rules.LinksNeedPassword && option('Remove the password', { type: 'checkbox', name: 'open' }),
     demands.length > 0 && el('p', { class: 'soft' }, `On this drive, links must ${demands.join(' and ')}.`),
   ].filter(Boolean);
@@ -105,7 +126,7 @@ export const chosenTerms = (values) => ({
 /** Shows the download limit in a form with linkFields only while the rights allow downloads. Returns the form. */
 export function withLimitForDownloads(form) {
   const update = () => {
-    form.elements.limit.parentNode.hidden = !chosenRights(Object.fromEntries(new FormData(form))).includes('read');
+    form.elements.limit.parentNode.hidden = !chosenRights(valuesOf(form)).includes('read');
   };
   form.addEventListener('change', update);
   update();

@@ -17,7 +17,8 @@ export function sortBy(column) {
 
 export function sorted(items) {
   const sign = order.isAscending ? 1 : -1;
-  const byColumn = order.column === 'name' ? (one, other) => byName(one.item, other.item)
+  const byColumn = order.column === 'name'
+    ? (one, other) => byName(one.item, other.item)
     : (one, other) => one.number - other.number;
   return items.map((item) => ({ item, isFolder: isFolder(item), number: NUMBERS[order.column]?.(item) }))
     .sort((one, other) => other.isFolder - one.isFolder || sign * byColumn(one, other) || byName(one.item, other.item))

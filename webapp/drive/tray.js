@@ -41,7 +41,8 @@ export function createTray(parent, { cancel, retry, close }) {
     rate.add(bar.value);
     const left = rate.perSecond > 0 && sent < size ? ` · ${time((bar.max - bar.value) / rate.perSecond)} left` : '';
     title.textContent = `Uploading ${items.length > 1 ? `${count(ended + 1)} of ` : ''}${amount(items)}`;
-    about.textContent = waiting ? `Waiting: ${waiting.reason}. The upload continues by itself.`
+    about.textContent = waiting
+      ? `Waiting: ${waiting.reason}. The upload continues by itself.`
       : portion(sent, size) + left;
     announce(waiting ? about.textContent : 'Uploading');
   }
@@ -74,8 +75,11 @@ export function createTray(parent, { cancel, retry, close }) {
     cancelButton.hidden = !isBusy;
     closeButton.hidden = isBusy;
     retryButton.hidden = isBusy || failed.length === 0;
-    notes.replaceChildren(...noted.slice(0, MAX_NOTES).map(({ path, state, note }) =>
-      el('li', { 'data-state': state }, path.split('/').findLast(Boolean), el('small', {}, note))));
+    notes.replaceChildren(
+      ...noted.slice(0, MAX_NOTES).map(({ path, state, note }) =>
+        el('li', { 'data-state': state }, path.split('/').findLast(Boolean), el('small', {}, note))
+      ),
+    );
     if (noted.length > MAX_NOTES) {
       notes.append(el('li', {}, `and ${count(noted.length - MAX_NOTES)} more`));
     }

@@ -39,8 +39,12 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
 
   function add(folder, files) {
     const added = files.map(({ path, file }) => ({
-      file, space: folder.Space, path: folder.Path + path, tag: knownTag(folder.Space, folder.Path + path),
-      size: file?.size ?? 0, warning: pathWarning(path),
+      file,
+      space: folder.Space,
+      path: folder.Path + path,
+      tag: knownTag(folder.Space, folder.Path + path),
+      size: file?.size ?? 0,
+      warning: pathWarning(path),
     }));
     items = (items.some(isUnfinished) ? items : items.filter(({ note }) => note)).concat(added);
     enqueue(added);
@@ -73,14 +77,20 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
       update(item, { state: 'failed', note: UNREADABLE });
       return;
     }
-    const target = { url: urlOf({ Space: item.space, Path: '' }), isPublic: item.space === PUBLIC, mayResume: true,
-      keepsBoth: true, encrypt: uploadEncryption({ Space: item.space }) };
-    const upload = new FileUpload(item, target, ({ done, waiting }) => update(item,
-      { sent: Math.min(done, item.size), waiting })); // encryption adds a few bytes
+    const target = {
+      url: urlOf({ Space: item.space, Path: '' }),
+      isPublic: item.space === PUBLIC,
+      mayResume: true,
+      keepsBoth: true,
+      encrypt: uploadEncryption({ Space: item.space }),
+    };
+    // Encryption adds a few bytes, so `done` may exceed the size.
+    const upload = new FileUpload(item, target,
+      ({ done, waiting }) => update(item, { sent: Math.min(done, item.size), waiting }));
     running.set(item, upload);
     update(item, { state: 'busy' });
-    update(item, await upload.run().then(() => ({ state: 'done', sent: item.size, note: noteOf(item, upload) }),
-      failed));
+    update(item,
+      await upload.run().then(() => ({ state: 'done', sent: item.size, note: noteOf(item, upload) }), failed));
     running.delete(item);
     advance();
     if (item.state === 'done') {
@@ -118,8 +128,14 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
     const inside = items.filter(({ space, path }) => space === Space && path.startsWith(Path) && path !== Path);
     return [...Map.groupBy(inside, ({ path }) => /^[^/]*\/?/.exec(path.slice(Path.length))[0])]
       .filter(([, group]) => group.some(isUnfinished))
-      .map(([name, group]) => ({ name: name.replace('/', ''), isFolder: name.endsWith('/'), status: statusOf(group),
-        sent: total(group, 'sent'), size: total(group, 'size'), cancel: () => cancel(group) }));
+      .map(([name, group]) => ({
+        name: name.replace('/', ''),
+        isFolder: name.endsWith('/'),
+        status: statusOf(group),
+        sent: total(group, 'sent'),
+        size: total(group, 'size'),
+        cancel: () => cancel(group),
+      }));
   }
 
   cleanUp();
@@ -130,8 +146,11 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
     }
   });
   const addHere = (files) => add(currentFolder(), files);
-  return { rows, chooseFiles: picker({ id: 'upload-files', multiple: true }, addHere),
-    chooseFolder: picker({ id: 'upload-folder', webkitdirectory: true }, addHere) };
+  return {
+    rows,
+    chooseFiles: picker({ id: 'upload-files', multiple: true }, addHere),
+    chooseFolder: picker({ id: 'upload-folder', webkitdirectory: true }, addHere),
+  };
 }
 
 /** A space may have been encrypted since the page was loaded. Calls `onWait` and retries while the server is away. */
@@ -178,7 +197,8 @@ function statusOf(group) {
   if (group.some(({ state, waiting }) => state === 'busy' && waiting)) {
     return 'Trying again …';
   }
-  return group.every(({ state }) => state === 'queued') ? 'In the queue'
+  return group.every(({ state }) => state === 'queued')
+    ? 'In the queue'
     : portion(total(group, 'sent'), total(group, 'size'));
 }
 

@@ -3,14 +3,13 @@
 // `isOrdered`, its items cannot be sorted in another way. If it has `isStale`, that resolves with true once it has
 // changed on the server. A view of an earlier time has the folder `past` instead of `folder`.
 
-import { isActive, isBucket, isFolder, subjectOf } from '../shared/shares.js';
+import { isActive, isBucket, subjectOf } from '../shared/shares.js';
 import { plural } from '../shared/format.js';
 import { takeOverButton } from '../shared/hand-over.js';
 import { HttpError, drive, send } from '../shared/http.js';
 import { HISTORY_CUT } from '../shared/usage.js';
-import {
-  PUBLIC, account, contains, isReceived, isSame, isViewer, locationOf, may, mayPurge, titleOf, topFolders,
-} from './account.js';
+import { PUBLIC, account, contains, isReceived, isSame, isViewer, locationOf, may, mayPurge, titleOf,
+  topFolders } from './account.js';
 import { parentOf } from './address.js';
 import { cursorOf, info, listFolder, listTrash } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';
@@ -23,10 +22,14 @@ import { grouped } from './trash-groups.js';
 const LOCATION = { title: 'Location', text: locationOf };
 const WAS_IN = {
   title: 'Was in',
-  text: (item) => [item.IsMoved && 'Moved', item.IsPartial && 'Incomplete',
-    isReceived(item) ? [item.Space, ...parentOf(item).Path.split('/').slice(0, -1)].join(' › ') : locationOf(item),
-    deleterOf(item)]
-    .filter(Boolean).join(' · '),
+  text: (item) =>
+    [
+      item.IsMoved && 'Moved',
+      item.IsPartial && 'Incomplete',
+      isReceived(item) ? [item.Space, ...parentOf(item).Path.split('/').slice(0, -1)].join(' › ') : locationOf(item),
+      deleterOf(item),
+    ]
+      .filter(Boolean).join(' · '),
 };
 const SHARED_WITH = {
   title: 'Shared with',
@@ -36,8 +39,14 @@ const SHARED_WITH = {
     const links = shares.length - people.length;
     const ended = sharesOf(item).filter(({ State }) => ['ended', 'used-up'].includes(State)).length;
     const stopped = sharesOf(item).length - shares.length - ended;
-    return distinct([...people, links > 0 && plural(links, 'link'), ended > 0 && plural(ended, 'ended share'),
-      stopped > 0 && `${plural(stopped, 'share')} not working`].filter(Boolean));
+    return distinct(
+      [
+        ...people,
+        links > 0 && plural(links, 'link'),
+        ended > 0 && plural(ended, 'ended share'),
+        stopped > 0 && `${plural(stopped, 'share')} not working`,
+      ].filter(Boolean),
+    );
   },
   icon: (item) => (sharesOf(item).some((share) => share.Kind === 'link') ? 'link' : 'people'),
 };
@@ -62,6 +71,10 @@ export function loadView([name, ...rest], accountLoaded) {
   return VIEWS.has(name) ? VIEWS.get(name)(accountLoaded, rest) : files(accountLoaded, []);
 }
 
+/**
+ * @param {string[]} names
+ * @returns {import('./address.js').Place & {Rights?: string[]}}
+ */
 function folderOf([space, ...names]) {
   if ([space, ...names].some((name) => name === '.' || name === '..')) {
     throw new HttpError(404, 'There is no such folder.');
@@ -74,21 +87,28 @@ async function files(accountLoaded, names) {
   if (account.spaces.length === 0 || isEncrypted(folder)) {
     await accountLoaded; // no name is sent before it is known whether it must be encrypted
   }
-  const [listing] = await Promise.allSettled([listFolder(folder), accountLoaded]);
+  const [outcome] = await Promise.allSettled([listFolder(folder), accountLoaded]);
   const locked = await lockedView(folder.Space);
   if (locked) {
     return locked;
   }
   const isAddOnly = !may('see', folder) && may('add', folder);
-  if (listing.reason && !isAddOnly) {
-    throw listing.reason;
+  if (outcome.status === 'rejected' && !isAddOnly) {
+    throw outcome.reason;
   }
-  folder.Rights = listing.value?.Rights;
-  return { title: titleOf(folder), folder, items: listing.value?.items ?? [], empty: emptyFolder(folder),
-    isStale: listing.value?.Tag && (async () => (await info(folder)).Tag !== listing.value.Tag),
-    column: columnOf(folder), about: isEncrypted(folder)
-      ? `Encrypted in your browser. The server cannot read these files.${aboutUnreadable(listing.value.unreadable)}`
-      : audienceOf(folder) };
+  const listing = outcome.status === 'fulfilled' ? outcome.value : undefined;
+  folder.Rights = listing?.Rights;
+  return {
+    title: titleOf(folder),
+    folder,
+    items: listing?.items ?? [],
+    empty: emptyFolder(folder),
+    isStale: listing?.Tag && (async () => (await info(folder)).Tag !== listing.Tag),
+    column: columnOf(folder),
+    about: isEncrypted(folder)
+      ? `Encrypted in your browser. The server cannot read these files.${aboutUnreadable(listing?.unreadable)}`
+      : audienceOf(folder),
+  };
 }
 
 /** A viewer does not get the shares of the group, so an empty column would say that there are none. */
@@ -99,6 +119,10 @@ function columnOf(folder) {
   return isReceived(folder) ? SHARED_BY : SHARED_WITH;
 }
 
+/**
+ * @param {Promise<unknown>} accountLoaded
+ * @param {string[]} names
+ */
 async function past(accountLoaded, [at, ...names]) {
   await accountLoaded;
   const folder = { ...folderOf(names), at };
@@ -107,12 +131,19 @@ async function past(accountLoaded, [at, ...names]) {
     return locked;
   }
   const { items, unreadable } = await listFolder(folder);
-  return { title: titleOf(folder), past: folder, items, column: LOCATION, about: aboutUnreadable(unreadable) || null,
-    empty: ['folder', 'This folder was empty', 'Choose “Other time” to find your files.'] };
+  return {
+    title: titleOf(folder),
+    past: folder,
+    items,
+    column: LOCATION,
+    about: aboutUnreadable(unreadable) || null,
+    empty: ['folder', 'This folder was empty', 'Choose “Other time” to find your files.'],
+  };
 }
 
 const aboutUnreadable = (unreadable) => (unreadable > 0
-  ? ` ${plural(unreadable, 'name')} could not be decrypted. The list is incomplete.` : '');
+  ? ` ${plural(unreadable, 'name')} could not be decrypted. The list is incomplete.`
+  : '');
 
 /** Says who else can see what is in the folder, because a row shows only its own shares. */
 function audienceOf(folder) {
@@ -122,8 +153,10 @@ function audienceOf(folder) {
   if (isViewer(folder) && !may('add', folder)) {
     return 'You are a viewer in this group: you can open and download these files.';
   }
-  const shares = account.shares.filter((share) => contains(share, folder) && share.Rights.includes('see')
-    && isActive(share) && !(isBucket(share) && share.With === null));
+  const shares = account.shares.filter((share) =>
+    contains(share, folder) && share.Rights.includes('see')
+    && isActive(share) && !(isBucket(share) && share.With === null)
+  );
   return shares.length > 0 && `Shared with ${distinct(shares.map(subjectOf)).toLowerCase()}`;
 }
 
@@ -141,24 +174,40 @@ function emptyFolder(folder) {
 
 async function received(accountLoaded) {
   await accountLoaded;
-  return { title: 'Shared with me', items: await sharedItems(account.received), column: SHARED_BY,
-    empty: ['people', 'Nothing is shared with you yet', `Others find you by your name: ${account.name}.`] };
+  return {
+    title: 'Shared with me',
+    items: await sharedItems(account.received),
+    column: SHARED_BY,
+    empty: ['people', 'Nothing is shared with you yet', `Others find you by your name: ${account.name}.`],
+  };
 }
 
 async function shared(accountLoaded) {
   await accountLoaded;
   const stopped = account.shares.filter(({ MayTakeOver }) => MayTakeOver);
-  return { title: 'Shared by me', items: await sharedItems(account.shares), column: SHARED_WITH,
-    about: stopped.length > 0 && [`${plural(stopped.length, 'link')} stopped working. `,
-      takeOverButton(stopped, 'stopped links', () => location.reload())],
-    empty: ['link', 'You have not shared anything yet', 'Choose “Share” in the menu of a file or folder.'] };
+  return {
+    title: 'Shared by me',
+    items: await sharedItems(account.shares),
+    column: SHARED_WITH,
+    about: stopped.length > 0
+      && [
+        `${plural(stopped.length, 'link')} stopped working. `,
+        takeOverButton(stopped, 'stopped links', () => location.reload()),
+      ],
+    empty: ['link', 'You have not shared anything yet', 'Choose “Share” in the menu of a file or folder.'],
+  };
 }
 
 /** One item for each shared file or folder. An item whose size and type cannot be loaded is listed without them. */
 function sharedItems(shares) {
   return Promise.all(Array.from(new Map(shares.map((share) => [keyOf(share), share])), async ([key, share]) => ({
-    MediaType: '', ...await info(share).catch(() => null),
-    key, Space: share.Space, Path: share.Path, Name: titleOf(share) })));
+    MediaType: '',
+    ...await info(share).catch(() => null),
+    key,
+    Space: share.Space,
+    Path: share.Path,
+    Name: titleOf(share),
+  })));
 }
 
 /** Shows the trash of one space, so that emptying it affects no other; or one group of that trash. */
@@ -175,7 +224,8 @@ async function trash(accountLoaded, [name, group]) {
   const cursor = await cursorOf(space);
   const { entries, unreadable } = await listTrash(space);
   const { HistoryDays = 30, HistoryCutAt } = isReceived({ Space: space })
-    ? await send('GET', drive(`account/spaces/${space}`)) : account.spaces.find(({ Name }) => Name === space) ?? {};
+    ? await send('GET', drive(`account/spaces/${space}`))
+    : account.spaces.find(({ Name }) => Name === space) ?? {};
   const about = `Deleted files and folders can be restored for ${plural(HistoryDays, 'day')}.`
     + (mayPurge({ Space: space }) ? '' : ' Only a manager of the group can delete them sooner.')
     + (entries.some(({ IsPartial }) => IsPartial) ? ' Incomplete items lack files or their last changes.' : '')
@@ -183,12 +233,25 @@ async function trash(accountLoaded, [name, group]) {
     + (HistoryCutAt ? ` ${HISTORY_CUT}` : '')
     + (entries.some(({ EndsAt }) => EndsAt.startsWith('9999')) ? ' Versions of S3 objects stay until deleted.' : '')
     + aboutUnreadable(unreadable);
-  const items = entries.filter((entry) => !group || entry.Group === group).map((entry) => ({ ...entry,
-    key: `${entry.Space}/${entry.Number}`, Name: titleOf(entry), ModifiedAt: entry.DeletedAt }));
+  const items = entries.filter((entry) => !group || entry.Group === group).map((entry) => ({
+    ...entry,
+    key: `${entry.Space}/${entry.Number}`,
+    Name: titleOf(entry),
+    ModifiedAt: entry.DeletedAt,
+  }));
   const view = { isTrash: true, space, column: WAS_IN, about, isStale: async () => await cursorOf(space) !== cursor };
   return group
-    ? { ...view, title: 'Removed together', group, items,
-      empty: ['delete', 'Nothing is left', 'Go back to the trash.'] }
-    : { ...view, title: 'Trash', items: grouped(items),
-      empty: ['delete', 'The trash is empty', 'What you delete appears here.'] };
+    ? {
+      ...view,
+      title: 'Removed together',
+      group,
+      items,
+      empty: ['delete', 'Nothing is left', 'Go back to the trash.'],
+    }
+    : {
+      ...view,
+      title: 'Trash',
+      items: grouped(items),
+      empty: ['delete', 'The trash is empty', 'What you delete appears here.'],
+    };
 }

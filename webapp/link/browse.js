@@ -49,11 +49,14 @@ export async function browse(source, place) {
 
 function dropZone(source) {
   const { chooser, uploads } = uploader(source.url, source.rights, 'Choose files');
-  return [el('section', { class: 'drop' }, icon('upload'),
-    el('h1', {}, source.from ? `Add files for ${source.from}` : 'Add files'),
-    el('p', {}, el('span', { class: 'wide' }, 'Drop them here. '),
-      `They go to the folder “${source.name}”.`), senderField(), el('div', { class: 'actions' }, chooser)),
-  el('p', { class: 'note' }, dotted('You can add files, but not see what is in the folder', source.about)), uploads];
+  return [
+    el('section', { class: 'drop' }, icon('upload'),
+      el('h1', {}, source.from ? `Add files for ${source.from}` : 'Add files'),
+      el('p', {}, el('span', { class: 'wide' }, 'Drop them here. '), `They go to the folder “${source.name}”.`),
+      senderField(), el('div', { class: 'actions' }, chooser)),
+    el('p', { class: 'note' }, dotted('You can add files, but not see what is in the folder', source.about)),
+    uploads,
+  ];
 }
 
 async function folder(source, path) {
@@ -69,11 +72,15 @@ async function folder(source, path) {
   };
   await load();
   const { chooser = [], uploads } = source.rights.includes('add')
-    ? uploader(url, source.rights, 'Add files', refresh) : {};
+    ? uploader(url, source.rights, 'Add files', refresh)
+    : {};
   const download = source.rights.includes('read')
     && el('a', { class: 'button primary', href: `${url}?zip`, download: true }, icon('download'), 'Download all');
-  return [head(crumbs(source, path), about(source, sum), deleteButton(source, path), ...chooser, download),
-    uploads, content];
+  return [
+    head(crumbs(source, path), about(source, sum), deleteButton(source, path), ...chooser, download),
+    uploads,
+    content,
+  ];
 }
 
 /** Lists a folder, and writes its totals into `sum`. */
@@ -84,11 +91,12 @@ async function listing(source, path, sum) {
   const more = await paged(source.url + encodePath(path), (page, hasMore) => {
     const entries = withoutFinderFiles(page);
     all.push(...entries);
-    for (const entry of entries.toSorted((one, other) => isFile(one) - isFile(other))) {
+    for (const entry of entries.toSorted((one, other) => Number(isFile(one)) - Number(isFile(other)))) {
       const place = encodePath(path + entry.Name);
       if (hasPreviews(source) && isPicture(entry)) {
-        pictures.append(el('li', {},
-          el('a', { href: `#${place}` }, thumbnail(source.url + place, entry), entry.Name)));
+        pictures.append(
+          el('li', {}, el('a', { href: `#${place}` }, thumbnail(source.url + place, entry), entry.Name)),
+        );
       } else {
         rows.append(entryRow(source, place, entry));
       }
@@ -96,24 +104,33 @@ async function listing(source, path, sum) {
     album = Array.from(pictures.querySelectorAll('a'), (link) => link.getAttribute('href'));
     sum.textContent = hasMore ? `More than ${all.length} files and folders` : summary(all);
   });
-  return all.length > 0 || !more.hidden ? el('div', {}, pictures, rows, more)
-    : empty('folder', 'This folder is empty', source.rights.includes('add') ? 'Choose “Add files”, or drop files here.'
+  return all.length > 0 || !more.hidden
+    ? el('div', {}, pictures, rows, more)
+    : empty('folder', 'This folder is empty', source.rights.includes('add')
+      ? 'Choose “Add files”, or drop files here.'
       : 'Check again later.');
 }
 
 function thumbnail(url, entry) {
-  const sources = [entry.HasThumbnail && `${url}?thumbnail=640&tag=${encodeURIComponent(entry.ETag)}`,
-    PICTURE.test(entry.MediaType) && entry.Size <= MAX_PICTURE_BYTES && url].filter(Boolean);
+  const sources = [
+    entry.HasThumbnail && `${url}?thumbnail=640&tag=${encodeURIComponent(entry.ETag)}`,
+    PICTURE.test(entry.MediaType) && entry.Size <= MAX_PICTURE_BYTES && url,
+  ].filter(Boolean);
   if (sources.length === 0) {
     return fileTile(entry.Name);
   }
-  return el('img', { loading: 'lazy', alt: '', src: sources.shift(), error: ({ target }) => {
-    if (sources.length > 0) {
-      target.src = sources.shift();
-    } else {
-      target.replaceWith(fileTile(entry.Name));
-    }
-  } });
+  return el('img', {
+    loading: 'lazy',
+    alt: '',
+    src: sources.shift(),
+    error: ({ target }) => {
+      if (sources.length > 0) {
+        target.src = sources.shift();
+      } else {
+        target.replaceWith(fileTile(entry.Name));
+      }
+    },
+  });
 }
 
 /** Deletes the file or folder that the page shows, and opens the folder above it. */
@@ -128,8 +145,13 @@ function deleteButton(source, path) {
   };
   const isSharedFolder = path === '' && source.url.endsWith('/');
   const name = path.split('/').findLast(Boolean) ?? source.name;
-  return !isSharedFolder && source.rights.includes('delete') && button('Delete', () => confirmAction(
-    `Delete “${name}”?`, 'Only its owner can restore it.', 'Delete', remove));
+  return !isSharedFolder && source.rights.includes('delete') && button('Delete', () =>
+    confirmAction(
+      `Delete “${name}”?`,
+      'Only its owner can restore it.',
+      'Delete',
+      remove,
+    ));
 }
 
 function entryRow(source, place, entry) {
@@ -137,11 +159,20 @@ function entryRow(source, place, entry) {
     return row({ tile: folderTile(), name: entry.Name, href: `#${place}/` });
   }
   const download = isFragile(decodeURIComponent(place)) ? `?download&id=${entry.Id}` : `${place}?download`;
-  return row({ tile: fileTile(entry.Name), name: entry.Name, href: `#${place}`,
-    about: `${bytes(entry.Size)} · ${date(entry.ModifiedAt)}` },
-    source.rights.includes('read') && el('a', { class: 'button only', href: source.url + download,
-      download: entry.Name,
-      title: 'Download', 'aria-label': `Download: ${entry.Name}` }, icon('download')));
+  return row({
+    tile: fileTile(entry.Name),
+    name: entry.Name,
+    href: `#${place}`,
+    about: `${bytes(entry.Size)} · ${date(entry.ModifiedAt)}`,
+  },
+    source.rights.includes('read')
+      && el('a', {
+        class: 'button only',
+        href: source.url + download,
+        download: entry.Name,
+        title: 'Download',
+        'aria-label': `Download: ${entry.Name}`,
+      }, icon('download')));
 }
 
 function summary(entries) {
@@ -162,25 +193,33 @@ async function file(source, path) {
     size.textContent = bytes(info.Size);
     stage.replaceChildren(hasPreviews(source)
       ? await preview({ ...info, url: `${url}?raw&tag=${encodeURIComponent(info.ETag)}` })
-      : empty('file', info.Name, mayRead ? 'There is no preview, because it would count as a download.'
+      : empty('file', info.Name, mayRead
+        ? 'There is no preview, because it would count as a download.'
         : 'You can see this file, but not download it.'));
     return info.Name;
   };
   const name = await load();
   const { chooser = [], uploads } = source.rights.includes('change')
-    ? uploader(url, source.rights, 'Upload new version', load) : {};
-  return [head(crumbs(source, path), about(source, size), deleteButton(source, path), ...chooser,
-    mayRead && el('a', { class: 'button primary', href: `${url}?download`, download: name }, icon('download'),
-      'Download')),
-  uploads, stage, neighbours(album.indexOf(hashOf(path)))];
+    ? uploader(url, source.rights, 'Upload new version', load)
+    : {};
+  return [
+    head(crumbs(source, path), about(source, size), deleteButton(source, path), ...chooser,
+      mayRead
+        && el('a', { class: 'button primary', href: `${url}?download`, download: name }, icon('download'),
+          'Download')),
+    uploads,
+    stage,
+    neighbours(album.indexOf(hashOf(path))),
+  ];
 }
 
 /** Links to the pictures before and after the one at this index of the album. */
 function neighbours(index) {
-  const link = (step, label, name) => el('a', { class: 'button only', href: album.at((index + step) % album.length),
-    'aria-label': label }, icon(name));
-  return index >= 0 && album.length > 1 && el('nav', { class: 'turn', 'aria-label': 'Pictures' },
-    link(-1, 'Previous picture', 'left'), `${index + 1} of ${album.length}`, link(1, 'Next picture', 'right'));
+  const link = (step, label, name) =>
+    el('a', { class: 'button only', href: album.at((index + step) % album.length), 'aria-label': label }, icon(name));
+  return index >= 0 && album.length > 1
+    && el('nav', { class: 'turn', 'aria-label': 'Pictures' }, link(-1, 'Previous picture', 'left'),
+      `${index + 1} of ${album.length}`, link(1, 'Next picture', 'right'));
 }
 
 /** The title, preceded by breadcrumbs. */

@@ -1,6 +1,6 @@
 // The page behind /s/SECRET. In a shared folder, the URL fragment is the path to show.
 
-import { el } from '../shared/dom.js';
+import { el, targetOf } from '../shared/dom.js';
 import { field, form, submit } from '../shared/forms.js';
 import { withMessages, send } from '../shared/http.js';
 import { pageCard, router } from '../shared/parts.js';
@@ -20,16 +20,21 @@ const show = router(async () => {
   }
   showLimits();
   return browse({
-    url: info.Kind === 'folder' ? `${LINK}/` : LINK, name: info.Name, rights: info.Rights, from: info.SharedBy,
-    about: limits.textContent && limits, isCounted: info.DownloadsLeft !== null,
+    url: info.Kind === 'folder' ? `${LINK}/` : LINK,
+    name: info.Name,
+    rights: info.Rights,
+    from: info.SharedBy,
+    about: limits.textContent && limits,
+    isCounted: info.DownloadsLeft !== null,
   }, location.hash.slice(1));
 });
 
 function errorView(failure) {
   if (failure.status === 401) {
     return pageCard('Enter the password', 'This link is protected. Ask its sender for the password.',
-      form([field('Password', { name: 'password', type: 'password', required: true, autocomplete: 'off' })],
-        [submit('Open')], unlock));
+      form([field('Password', { name: 'password', type: 'password', required: true, autocomplete: 'off' })], [
+        submit('Open'),
+      ], unlock));
   }
   if (failure.status === 404) {
     return pageCard('This link has ended',
@@ -39,23 +44,31 @@ function errorView(failure) {
   throw failure;
 }
 
+/** @param {Record<string, string>} values */
 async function unlock({ password }) {
   await send('POST', `${LINK}?unlock`, { Password: password })
-    .catch(withMessages({ 401: 'That is not the password. Try again.', 404: 'This link has ended. Ask for a new one.',
-      429: LOCKED_OUT }));
+    .catch(
+      withMessages({
+        401: 'That is not the password. Try again.',
+        404: 'This link has ended. Ask for a new one.',
+        429: LOCKED_OUT,
+      }),
+    );
   await show();
 }
 
 function showLimits() {
-  limits.textContent = [until(info.EndsAt),
-    info.DownloadsLeft !== null && `${plural(info.DownloadsLeft, 'download')} left`]
+  limits.textContent = [
+    until(info.EndsAt),
+    info.DownloadsLeft !== null && `${plural(info.DownloadsLeft, 'download')} left`,
+  ]
     .filter(Boolean).join(' · ');
 }
 
 // The browser does not report downloads to the page, so the page counts clicks. An interrupted download does not
 // count, so the node has the last word.
 addEventListener('click', (event) => {
-  if (!event.target.closest('a[download]') || info.DownloadsLeft === null) {
+  if (!targetOf(event).closest('a[download]') || info.DownloadsLeft === null) {
     return;
   }
   if (info.DownloadsLeft === 0) {

@@ -36,8 +36,14 @@ addEventListener('beforeunload', (event) => {
 
 /** Returns the field that asks who is sending. From now on, files wait until it has a name. */
 export function senderField() {
-  sender ??= field('Your name', { name: 'sender', required: true, maxlength: 64, pattern: '.*\\S.*',
-    autocomplete: 'name', change: advance }, 'The owner of the folder sees it with your files.');
+  sender ??= field('Your name', {
+    name: 'sender',
+    required: true,
+    maxlength: 64,
+    pattern: '.*\\S.*',
+    autocomplete: 'name',
+    change: advance,
+  }, 'The owner of the folder sees it with your files.');
   return sender;
 }
 
@@ -48,12 +54,25 @@ const hasSender = () => sender?.control.reportValidity() ?? true;
  * `url` is a file, an upload replaces it once the user confirms.
  */
 export function uploader(url, rights, label, onAdded) {
-  const list = lists.get(url) ?? { rows: el('ul', { class: 'rows', id: 'upload-rows' }),
-    summary: el('p', { class: 'soft', hidden: true }), done: 0, added: [] };
+  const list = lists.get(url)
+    ?? {
+      rows: el('ul', { class: 'rows', id: 'upload-rows' }),
+      summary: el('p', { class: 'soft', hidden: true }),
+      done: 0,
+      added: [],
+    };
   const isFolder = url.endsWith('/');
   const receive = (files) => {
-    const uploads = files.map(({ path, file }, index) => ({ file, name: path, path: isFolder ? path : '', url, rights,
-      onAdded, list, row: index < MAX_ROWS || !file ? new Row(path, file?.size) : null }));
+    const uploads = files.map(({ path, file }, index) => ({
+      file,
+      name: path,
+      path: isFolder ? path : '',
+      url,
+      rights,
+      onAdded,
+      list,
+      row: index < MAX_ROWS || !file ? new Row(path, file?.size) : null,
+    }));
     list.rows.prepend(...uploads.filter(({ row }) => row).map(({ row }) => row.root));
     uploads.forEach((upload) => (upload.file ? enqueue(upload) : upload.row.end('failed', UNREADABLE)));
     advance();
@@ -63,8 +82,11 @@ export function uploader(url, rights, label, onAdded) {
   lists.set(url, list);
   receivers.set(input, receive);
   return {
-    chooser: [button(label, () => hasSender() && input.click(), rights.includes('read') ? '' : 'primary'), input,
-      ...isFolder ? [button('Add a folder', () => hasSender() && folderInput.click()), folderInput] : []],
+    chooser: [
+      button(label, () => hasSender() && input.click(), rights.includes('read') ? '' : 'primary'),
+      input,
+      ...isFolder ? [button('Add a folder', () => hasSender() && folderInput.click()), folderInput] : [],
+    ],
     uploads: el('section', { class: 'added' }, el('h2', {}, 'Added by you'), list.summary, list.rows),
   };
 }
@@ -72,11 +94,15 @@ export function uploader(url, rights, label, onAdded) {
 /** A file without a row gets one when it starts. */
 function enqueue(upload) {
   upload.row?.show('queued', `${bytes(upload.file.size)} · in the queue`);
-  upload.row?.actions({ label: 'Cancel', icon: 'remove', act: () => {
-    queue = queue.filter((other) => other !== upload);
-    upload.transfer?.cancel();
-    upload.row.remove();
-  } });
+  upload.row?.actions({
+    label: 'Cancel',
+    icon: 'remove',
+    act: () => {
+      queue = queue.filter((other) => other !== upload);
+      upload.transfer?.cancel();
+      upload.row.remove();
+    },
+  });
   queue.push(upload);
 }
 
@@ -94,8 +120,7 @@ async function start(upload, isResumable) {
   }
   const { url, keepsBoth, row } = upload;
   running++;
-  upload.transfer = new FileUpload(upload,
-    { url, keepsBoth, mayResume: isResumable, sender: sender?.control.value },
+  upload.transfer = new FileUpload(upload, { url, keepsBoth, mayResume: isResumable, sender: sender?.control.value },
     ({ done, waiting }) => row.advance(done, waiting));
   row.advance(0, null);
   await upload.transfer.run().then(() => finish(upload),
@@ -127,13 +152,17 @@ function summarize({ summary, done }) {
 
 function fail(upload, { status, message }) {
   const { path, rights, row, transfer } = upload;
-  const again = (label, changes) => ({ label, act: () => {
-    enqueue({ ...upload, ...changes });
-    advance();
-  } });
+  const again = (label, changes) => ({
+    label,
+    act: () => {
+      enqueue({ ...upload, ...changes });
+      advance();
+    },
+  });
   const choices = status !== EXISTS ? [again('Try again')] : [
     path !== '' && again('Keep both', { keepsBoth: true, tag: undefined }),
-    rights.includes('change') && again('Replace', { tag: transfer.other?.ETag })];
+    rights.includes('change') && again('Replace', { tag: transfer.other?.ETag }),
+  ];
   row.end('failed', MESSAGES[status] ?? sentence(message));
   row.actions(...choices.filter(Boolean), row.removeAction);
 }

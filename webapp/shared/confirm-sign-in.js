@@ -13,8 +13,10 @@ export async function confirmSignIn() {
   if (Account === null) {
     throw new Error('For this step, sign in with your account, or open a link from “apidrive admin-link”.');
   }
-  const [{ HasPassword }, { Oidc, OwnProvider, IsOnlyWayIn }] =
-    await Promise.all([send('GET', drive('account')), loadSignOn()]);
+  const [{ HasPassword }, { Oidc, OwnProvider, IsOnlyWayIn }] = await Promise.all([
+    send('GET', drive('account')),
+    loadSignOn(),
+  ]);
   const usesProvider = Oidc !== null && OwnProvider !== 'ldap'; // an account with a password can be linked too
   const usesPassword = (HasPassword && !IsOnlyWayIn) || OwnProvider === 'ldap';
   if (!usesProvider && !usesPassword) {
@@ -28,8 +30,8 @@ export async function confirmSignIn() {
   };
   dialog.show(el('p', {}, 'This step gives lasting access, so please sign in once more. It then goes on, and you are '
     + 'not asked again for ten minutes.'),
-  usesProvider && await providerButton(Oidc, dialog, done).catch(({ message }) => el('p', {}, sentence(message))),
-  usesPassword && passwordForm(Account, dialog, done));
+    usesProvider && await providerButton(Oidc, dialog, done).catch(({ message }) => el('p', {}, sentence(message))),
+    usesPassword && passwordForm(Account, dialog, done));
   await dialog.closed;
   if (!isConfirmed) {
     throw new Error('This step was not done, because you did not confirm that it is you.');
@@ -38,19 +40,25 @@ export async function confirmSignIn() {
 
 /** The field for the code appears when the server asks for it. */
 function passwordForm(account, dialog, done) {
-  const password = field(`Password of ${account}`,
-    { name: 'password', type: 'password', required: true, autocomplete: 'current-password' });
+  const password = field(`Password of ${account}`, {
+    name: 'password',
+    type: 'password',
+    required: true,
+    autocomplete: 'current-password',
+  });
   const askForCode = () => {
     const label = codeField();
     password.after(label);
     label.control.focus();
   };
   const forPasswordManagers = el('input', { hidden: true, readonly: true, autocomplete: 'username', value: account });
-  return form([forPasswordManagers, password], [button('Cancel', dialog.close), submit('Confirm')], (values) =>
-    send('POST', drive('account/recent-sign-in'), { Password: values.password, Code: values.code })
-      .catch(withMessages({ 401: 'That is not your password. Try again.', 429: !values.code && LOCKED_OUT }))
-      .then(done, (failure) =>
-        (failure instanceof CodeNeeded && !('code' in values) ? askForCode() : Promise.reject(failure))));
+  return form([forPasswordManagers, password], [button('Cancel', dialog.close), submit('Confirm')],
+    (values) =>
+      send('POST', drive('account/recent-sign-in'), { Password: values.password, Code: values.code })
+        .catch(withMessages({ 401: 'That is not your password. Try again.', 429: !values.code && LOCKED_OUT }))
+        .then(done, (
+          failure,
+        ) => (failure instanceof CodeNeeded && !('code' in values) ? askForCode() : Promise.reject(failure))));
 }
 
 async function providerButton(name, dialog, done) {

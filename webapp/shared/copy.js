@@ -2,7 +2,11 @@
 
 const SHOWN = 2_000; // ms for which a button says "Copied"
 
-/** Copies the text and says so on the button, which keeps its width. */
+/**
+ * Copies the text and says so on the button, which keeps its width.
+ * @param {HTMLElement} button
+ * @param {string} text
+ */
 export async function copyWithFeedback(button, text) {
   button.style.minWidth = `${button.offsetWidth}px`;
   button.dataset.label ??= button.textContent;
@@ -23,7 +27,7 @@ async function copy(text, button) {
     await navigator.clipboard.writeText(text);
     return true;
   } catch {
-    const focused = document.activeElement;
+    const focused = /** @type {HTMLElement} */ (document.activeElement);
     const field = document.createElement('textarea');
     field.className = 'spoken';
     field.value = text;

@@ -4,8 +4,14 @@ import { confirmAction } from './forms.js';
 
 // The first match counts: the User-Agent of Edge also names Chrome and Safari, that of Android also Linux.
 const BROWSERS = { Edg: 'Edge', Firefox: 'Firefox', Chrome: 'Chrome', Safari: 'Safari' };
-const SYSTEMS = { Android: 'Android', iPhone: 'iPhone', iPad: 'iPad', Windows: 'Windows', Macintosh: 'macOS',
-  Linux: 'Linux' };
+const SYSTEMS = {
+  Android: 'Android',
+  iPhone: 'iPhone',
+  iPad: 'iPad',
+  Windows: 'Windows',
+  Macintosh: 'macOS',
+  Linux: 'Linux',
+};
 
 /** A short name for a User-Agent, such as “Firefox on Linux”. */
 export function browserName(agent) {
@@ -14,6 +20,7 @@ export function browserName(agent) {
 }
 
 /** Asks before `wipe` disconnects the device with this name, and has its app erase the files. */
-export const confirmWipe = (name, wipe) => confirmAction(`Disconnect and erase “${name}”?`,
-  'It loses its access now. The next time that its app is online, the app erases the synced files, including changes '
-  + 'that it has not uploaded. The files on the drive stay.', 'Disconnect and erase', wipe);
+export const confirmWipe = (name, wipe) =>
+  confirmAction(`Disconnect and erase “${name}”?`,
+    'It loses its access now. The next time that its app is online, the app erases the synced files, including '
+      + 'changes that it has not uploaded. The files on the drive stay.', 'Disconnect and erase', wipe);

@@ -1,11 +1,30 @@
 // Fields, buttons, forms and dialogs. Their styles are in forms.css.
 
 import { copyWithFeedback } from './copy.js';
-import { el } from './dom.js';
+import { el, find } from './dom.js';
 import { icon } from './icons.js';
 import { sentence } from './format.js';
 
+/** @import { Attributes, Content, Listener } from './dom.js' */
+/** @import { IconName } from './icons.js' */
+
+/** @typedef {Attributes<HTMLInputElement>} InputAttributes */
+
+/** @typedef {HTMLLabelElement & {control: HTMLInputElement}} InputLabel */
+
+/** @typedef {HTMLLabelElement & {control: HTMLSelectElement}} SelectLabel */
+
+/** @typedef {Listener<MouseEvent, HTMLButtonElement>} OnClick */
+
+/**
+ * @typedef {object} Dialog
+ * @property {(...children: (Node | string | false | null | undefined)[]) => void} show replaces the content
+ * @property {() => void} close
+ * @property {Promise<void>} closed
+ */
+
 const DAY = 86_400_000; // ms
+/** @type {[number | '', string][]} */
 const ENDS = [['', 'Never'], [1, 'In a day'], [7, 'In a week'], [30, 'In 30 days'], [365, 'In a year']];
 const NAME_RULE = 'Use only the letters a to z, digits, dots, hyphens and underscores, without spaces. '
   + 'Begin with a letter or a digit.';
@@ -13,11 +32,21 @@ const NAME_RULE = 'Use only the letters a to z, digits, dots, hyphens and unders
 /** Attributes of a field whose text the browser must not correct or complete. */
 export const VERBATIM = { autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false' };
 
+/**
+ * @param {Content} label
+ * @param {InputAttributes} attributes
+ * @param {Content} [hint]
+ */
 export function field(label, attributes, hint) {
-  return el('label', { class: 'labelled' }, label, el('input', attributes), hint && el('small', {}, hint));
+  const element = el('label', { class: 'labelled' }, label, el('input', attributes), hint && el('small', {}, hint));
+  return /** @type {InputLabel} */ (element);
 }
 
-/** The field `name` for the name of a new account or group. Capital letters become small ones as they are typed. */
+/**
+ * The field `name` for the name of a new account or group. Capital letters become small ones as they are typed.
+ * @param {string} label
+ * @param {InputAttributes} [attributes]
+ */
 export function nameField(label, attributes = {}) {
   const input = ({ target }) => {
     const { value, selectionStart, selectionEnd } = target;
@@ -27,98 +56,189 @@ export function nameField(label, attributes = {}) {
     }
     target.setCustomValidity(target.validity.patternMismatch ? NAME_RULE : '');
   };
-  return field(label, { name: 'name', required: true, maxlength: 64, pattern: '[a-z0-9][a-z0-9._\\-]*', ...VERBATIM,
-    input, ...attributes },
-    'Letters, digits, dots and hyphens, such as maria.lopez. It cannot be changed later.');
+  return field(label, {
+    name: 'name',
+    required: true,
+    maxlength: 64,
+    pattern: '[a-z0-9][a-z0-9._\\-]*',
+    ...VERBATIM,
+    input,
+    ...attributes,
+  }, 'Letters, digits, dots and hyphens, such as maria.lopez. It cannot be changed later.');
 }
 
-/** The field `email`. */
+/**
+ * The field `email`.
+ * @param {string} label
+ * @param {InputAttributes} [attributes]
+ * @param {Content} [hint]
+ */
 export function emailField(label, attributes = {}, hint = null) {
   return field(label, { name: 'email', type: 'email', maxlength: 254, ...VERBATIM, ...attributes }, hint);
 }
 
 /** The field `code` for the second factor. */
 export function codeField(hint = 'No phone at hand? Type one of your recovery codes.') {
-  return field('Code from your authenticator app',
-    { name: 'code', required: true, maxlength: 32, ...VERBATIM, autocomplete: 'one-time-code' }, hint);
+  return field('Code from your authenticator app', {
+    name: 'code',
+    required: true,
+    maxlength: 32,
+    ...VERBATIM,
+    autocomplete: 'one-time-code',
+  }, hint);
 }
 
-/** The field `password` for a new password of an account. */
+/**
+ * The field `password` for a new password of an account.
+ * @param {string} label
+ */
 export function newPasswordField(label) {
-  return field(label, { name: 'password', type: 'password', required: true, minlength: 10, maxlength: 256,
-    autocomplete: 'new-password' },
-    'At least 10 characters, and not a common password. Several unrelated words work well.');
+  return field(label, {
+    name: 'password',
+    type: 'password',
+    required: true,
+    minlength: 10,
+    maxlength: 256,
+    autocomplete: 'new-password',
+  }, 'At least 10 characters, and not a common password. Several unrelated words work well.');
 }
 
-/** `options` are pairs of a value and its text. */
+/**
+ * `options` are pairs of a value and its text.
+ * @param {string} label
+ * @param {string} name
+ * @param {(string | number)[][]} options
+ */
 export function select(label, name, options) {
-  return el('label', { class: 'labelled' }, label,
-    el('select', { name }, options.map(([value, text]) => el('option', { value }, text))));
+  const choices = el('select', { name }, options.map(([value, text]) => el('option', { value }, text)));
+  return /** @type {SelectLabel} */ (el('label', { class: 'labelled' }, label, choices));
 }
 
 /** The field `days`; endsAt turns its value into a time. */
 export const endField = () => select('Ends', 'days', ENDS);
 
-export const endsAt = (days) => (days ? new Date(Date.now() + days * DAY).toISOString() : undefined);
+/** @param {string | number} days */
+export const endsAt = (days) => (days ? new Date(Date.now() + Number(days) * DAY).toISOString() : undefined);
 
-/** A checkbox or a radio button. */
+/**
+ * A checkbox or a radio button.
+ * @param {Content} label
+ * @param {InputAttributes} attributes
+ * @param {Content} [hint]
+ */
 export function option(label, attributes, hint) {
-  return el('label', { class: 'option' }, el('input', attributes),
-    el('span', {}, label, hint && el('small', {}, hint)));
+  const text = el('span', {}, label, hint && el('small', {}, hint));
+  return /** @type {InputLabel} */ (el('label', { class: 'option' }, el('input', attributes), text));
 }
 
-/** `subject` tells screen readers which row the button belongs to. */
+/**
+ * `subject` tells screen readers which row the button belongs to.
+ * @param {string} label
+ * @param {OnClick} click
+ * @param {string} [kind]
+ * @param {string | null} [subject]
+ */
 export function button(label, click, kind = '', subject = null) {
-  return el('button', { type: 'button', class: `button ${kind}`, 'aria-label': subject && `${label}: ${subject}`,
-    click }, label);
+  return el('button', {
+    type: 'button',
+    class: `button ${kind}`,
+    'aria-label': subject && `${label}: ${subject}`,
+    click,
+  }, label);
 }
 
+/**
+ * @param {IconName} name
+ * @param {string} label
+ * @param {string} subject
+ * @param {OnClick} click
+ */
 export function iconButton(name, label, subject, click) {
-  return el('button', { type: 'button', class: 'button only', title: label, 'aria-label': `${label}: ${subject}`,
-    click }, icon(name));
+  return el('button', {
+    type: 'button',
+    class: 'button only',
+    title: label,
+    'aria-label': `${label}: ${subject}`,
+    click,
+  }, icon(name));
 }
 
+/** @param {string} label */
 export const submit = (label, kind = 'primary') => el('button', { type: 'submit', class: `button ${kind}` }, label);
 
-/** A read-only text field with a copy button. */
+/**
+ * A read-only text field with a copy button.
+ * @param {string} label
+ * @param {string} value
+ */
 export function copyField(label, value, kind = '') {
   return el('div', { class: 'line' }, field(label, { readonly: true, value, focus: ({ target }) => target.select() }),
     button('Copy', ({ currentTarget }) => copyWithFeedback(currentTarget, value), kind, label));
 }
 
+/** @param {string} url */
 export const isLoopback = (url) => /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname);
 
-/** A `copyField` for a link that is meant for other people. It says so if they cannot open it. */
+/**
+ * A `copyField` for a link that is meant for other people. It says so if they cannot open it.
+ * @param {string} label
+ * @param {string} url
+ * @param {string} [kind]
+ */
 export function linkField(label, url, kind) {
   return el('div', { class: 'stack' }, copyField(label, url, kind),
-    isLoopback(url) && el('small', { class: 'soft' }, 'This link works only on the computer that runs the drive. ',
-      'For other people, its operator must set --host and --url.'));
+    isLoopback(url)
+      && el('small', { class: 'soft' }, 'This link works only on the computer that runs the drive. ',
+        'For other people, its operator must set --host and --url.'));
 }
 
 /**
  * A form that calls `act` with the values of its fields by name and the pressed button, one call at a time. An error
  * appears above the buttons.
+ * @param {Content} fields
+ * @param {Content} buttons
+ * @param {(values: Record<string, string>, pressed: HTMLButtonElement) => unknown} act
  */
 export function form(fields, buttons, act) {
   const error = el('p', { class: 'error', role: 'alert' });
-  const element = el('form', { class: 'stack', submit: async (event) => {
-    event.preventDefault();
-    if (element.hasAttribute('aria-busy')) {
-      return;
-    }
-    element.setAttribute('aria-busy', 'true');
-    error.textContent = '';
-    try {
-      await act(Object.fromEntries(new FormData(element)), event.submitter);
-    } catch (failure) {
-      error.textContent = sentence(failure.message);
-    }
-    element.removeAttribute('aria-busy');
-  } }, fields, error, el('div', { class: 'buttons' }, buttons));
+  const element = el('form', {
+    class: 'stack',
+    submit: async (event) => {
+      event.preventDefault();
+      if (element.hasAttribute('aria-busy')) {
+        return;
+      }
+      element.setAttribute('aria-busy', 'true');
+      error.textContent = '';
+      try {
+        await act(valuesOf(element), /** @type {HTMLButtonElement} */ (event.submitter));
+      } catch (failure) {
+        error.textContent = sentence(failure.message);
+      }
+      element.removeAttribute('aria-busy');
+    },
+  }, fields, error, el('div', { class: 'buttons' }, buttons));
   return element;
 }
 
-/** Opens a modal dialog. Returns {show, close, closed}: show replaces its content, closed is a promise. */
+/**
+ * The values of a form's fields by name. The form must have no field for files.
+ * @param {HTMLFormElement} element
+ */
+export const valuesOf = (element) => /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(element)));
+
+/**
+ * The only input with this name in a form or fieldset.
+ * @param {HTMLFormElement | HTMLFieldSetElement} parent
+ * @param {string} name
+ */
+export const inputOf = (parent, name) => /** @type {HTMLInputElement} */ (parent.elements.namedItem(name));
+
+/**
+ * Opens a modal dialog.
+ * @param {string} title
+ * @returns {Dialog}
+ */
 export function openDialog(title) {
   const body = el('div', { class: 'stack' });
   const close = () => dialog.close();
@@ -129,17 +249,27 @@ export function openDialog(title) {
   }).then(() => dialog.remove());
   const show = (...children) => {
     body.replaceChildren(...children.filter((child) => child));
-    body.querySelector('input:not([readonly]), button')?.focus();
+    find(body, 'input:not([readonly]), button')?.focus();
   };
   document.body.append(dialog);
   dialog.showModal();
   return { show, close, closed };
 }
 
-/** The last row of a dialog that only shows a result. `kind` is as for `button`. */
+/**
+ * The last row of a dialog that only shows a result. `kind` is as for `button`.
+ * @param {Dialog} dialog
+ * @param {string} [kind]
+ */
 export const doneButton = (dialog, kind) => el('div', { class: 'buttons' }, button('Done', dialog.close, kind));
 
-/** Asks before an action that cannot be undone. The dialog stays open with the error if `act` fails. */
+/**
+ * Asks before an action that cannot be undone. The dialog stays open with the error if `act` fails.
+ * @param {string} title
+ * @param {Content} text
+ * @param {string} label
+ * @param {() => unknown} act
+ */
 export function confirmAction(title, text, label, act) {
   const dialog = openDialog(title);
   dialog.show(form([el('p', {}, text)], [button('Cancel', dialog.close), submit(label, 'danger')], async () => {

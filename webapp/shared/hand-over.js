@@ -14,37 +14,52 @@ export const linksOf = (owner, space) => allEntries('shares/links', { owner, spa
 
 /** Returns {element, ids}: a list of links to tick, and a function that returns the ids of the ticked ones. */
 export function linkList(legend, links, isTicked = ({ IsLowRisk }) => IsLowRisk) {
-  const { element, ticked } = tickList(legend, links.map((link) => ({ id: link.Id, isTicked: isTicked(link),
-    label: link.Path === '' ? `All files of ${link.Space}` : `${link.Space}/${link.Path}`,
-    hints: [`${grantOf(link)} · by ${link.CreatedBy}`] })));
-  element.firstChild.after(el('p', { class: 'soft' },
-    'A ticked link works at the same address, which its former owner still knows. The others do not work.'));
+  const { element, ticked } = tickList(legend,
+    links.map((link) => ({
+      id: link.Id,
+      isTicked: isTicked(link),
+      label: link.Path === '' ? `All files of ${link.Space}` : `${link.Space}/${link.Path}`,
+      hints: [`${grantOf(link)} · by ${link.CreatedBy}`],
+    })));
+  element.firstChild.after(
+    el('p', { class: 'soft' },
+      'A ticked link works at the same address, which its former owner still knows. The others do not work.'),
+  );
   return { element, ids: () => ticked().map(({ id }) => id) };
 }
 
 /**
  * Asks which of `links` go to the person or group `to`, by default the caller. Then hands them over, and calls `act`.
  * Resolves, once the dialog is closed, with whether all that was done.
+ * @param {{title: string, text: string, label: string, kind?: string, links: object[], to?: string,
+ *   isTicked?: (link: object) => boolean}} question
+ * @param {() => unknown} act
  */
 export async function confirmHandOver({ title, text, label, kind, links, to, isTicked }, act) {
   const dialog = openDialog(title);
   const list = linkList(to ? `Links that ${to} takes over` : 'Links that you take over', links, isTicked);
   let isDone = false;
-  dialog.show(form([el('p', {}, text), list.element], [button('Cancel', dialog.close), submit(label, kind)],
-    async () => {
+  dialog.show(
+    form([el('p', {}, text), list.element], [button('Cancel', dialog.close), submit(label, kind)], async () => {
       for (const Ids of batches(list.ids(), MAX_IDS)) {
         await send('POST', drive('shares/hand-over'), { Ids, To: to });
       }
       await act();
       isDone = true;
       dialog.close();
-    }));
+    }),
+  );
   await dialog.closed;
   return isDone;
 }
 
 /** A button that offers to take stopped links over. `subject` tells screen readers which. */
-export const takeOverButton = (links, subject, onTaken) => button('Take over', () => confirmHandOver({
-  title: 'Take over stopped links', text: 'A link stops when its owner may no longer share its files.',
-  label: 'Take over', links, isTicked: () => links.length === 1,
-}, onTaken), '', subject);
+export const takeOverButton = (links, subject, onTaken) =>
+  button('Take over', () =>
+    confirmHandOver({
+      title: 'Take over stopped links',
+      text: 'A link stops when its owner may no longer share its files.',
+      label: 'Take over',
+      links,
+      isTicked: () => links.length === 1,
+    }, onTaken), '', subject);

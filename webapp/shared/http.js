@@ -10,8 +10,14 @@ const SECOND_FACTOR = 'urn:apidrive:problem:second-factor';
 const SIGN_IN_AGAIN = 'urn:apidrive:problem:sign-in-again';
 let csrf = SIGNED_OUT;
 
+/** @typedef {'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'} Method */
+
 /** An error response, with a message for the user. Status 0 means that there was no response. */
 export class HttpError extends Error {
+  /**
+   * @param {number} status
+   * @param {string} detail
+   */
   constructor(status, detail) {
     super(detail);
     this.status = status;
@@ -20,6 +26,7 @@ export class HttpError extends Error {
 
 /** The server cannot use its directory. `detail` tells an operator what happened and what to do. */
 export class DriveUnavailable extends HttpError {
+  /** @param {string} [detail] */
   constructor(detail) {
     super(503, 'The drive is unavailable at the moment.');
     this.detail = detail;
@@ -38,7 +45,10 @@ class SignInNeeded extends HttpError {}
 /** How long a page waits before it asks an unavailable drive again, in ms. */
 export const RETRY_PAUSE = 3_000;
 
-/** Sets the token of all later requests; null if there is no session. A worker gets it from its page. */
+/**
+ * Sets the token of all later requests; null if there is no session. A worker gets it from its page.
+ * @param {string | null} token
+ */
 export function useCsrf(token) {
   csrf = token ?? SIGNED_OUT;
 }
@@ -47,15 +57,24 @@ export const csrfToken = () => csrf;
 
 export const csrfHeader = () => ({ 'X-CSRF-Token': csrf });
 
-/** The address of a route below /api/drive/. */
+/**
+ * The address of a route below /api/drive/.
+ * @param {string} route
+ */
 export const drive = (route) => new URL(`../api/drive/${route}`, import.meta.url).href;
 
-/** Percent-encodes each name of a path. */
+/**
+ * Percent-encodes each name of a path.
+ * @param {string} path
+ */
 export const encodePath = (path) => path.split('/').map(encodeURIComponent).join('/');
 
 /**
  * Sends `body` as JSON and returns the JSON of the answer, or null. Throws HttpError. If the request needs a recent
  * sign-in, asks the person for it, and sends the request again.
+ * @param {Method} method
+ * @param {string} url
+ * @param {object} [body]
  */
 export async function send(method, url, body) {
   const answer = await exchange(method, url, body).catch(async (failure) => {
@@ -70,7 +89,12 @@ export async function send(method, url, body) {
   return text ? JSON.parse(text) : null;
 }
 
-/** Sends `body` as JSON and returns the successful answer, which never comes from a cache. Throws HttpError. */
+/**
+ * Sends `body` as JSON and returns the successful answer, which never comes from a cache. Throws HttpError.
+ * @param {Method} method
+ * @param {string} url
+ * @param {object} [body]
+ */
 export async function exchange(method, url, body) {
   const headers = { Accept: 'application/json', ...csrfHeader(), ...(body && { 'Content-Type': 'application/json' }) };
   let answer;
@@ -87,7 +111,11 @@ export async function exchange(method, url, body) {
 
 export const unreachable = () => new HttpError(0, 'The server cannot be reached.');
 
-/** The HttpError for an answer with this status and body. */
+/**
+ * The HttpError for an answer with this status and body.
+ * @param {number} status
+ * @param {string} body
+ */
 export function httpError(status, body) {
   const plain = GATEWAY_ERRORS.includes(status) ? unreachable().message : `The server answered ${status}.`;
   try {
@@ -107,7 +135,12 @@ export function httpError(status, body) {
   }
 }
 
-/** A handler for `catch` that replaces the message of a HttpError if `messages` has one for its status. */
+/**
+ * A handler for `catch` that replaces the message of a HttpError if `messages` has one for its status.
+ * @param {Record<number, string | false>} messages
+ * @returns {(failure: HttpError) => never}
+ */
 export const withMessages = (messages) => (failure) => {
-  throw messages[failure.status] ? new HttpError(failure.status, messages[failure.status]) : failure;
+  const message = messages[failure.status];
+  throw message ? new HttpError(failure.status, message) : failure;
 };

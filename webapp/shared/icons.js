@@ -2,6 +2,8 @@
 
 import { el, svg } from './dom.js';
 
+/** @typedef {keyof typeof PATHS} IconName */
+
 const PATHS = {
   bell: 'M5 17h14l-1.5-2.5V10a5.5 5.5 0 0 0-11 0v4.5zM10 20h4',
   bucket: 'M4.5 6.5c0-1.4 3.4-2.5 7.5-2.5s7.5 1.1 7.5 2.5S16.1 9 12 9 4.5 7.9 4.5 6.5zl2 11.5c.3 1.2 2.7 2 5.5 2'
@@ -50,9 +52,11 @@ const PATHS = {
   upload: 'M12 15.5V4m0 0L7.5 8.5M12 4l4.5 4.5M4 15.5V19a1 1 0 0 0 1 1h14a1 1 0 0 0 1-1v-3.5',
 };
 
-export const icon = (name) => svg('svg', { class: 'icon', viewBox: '0 0 24 24', 'aria-hidden': 'true' },
-  svg('path', { d: PATHS[name] }));
+/** @param {IconName} name */
+export const icon = (name) =>
+  svg('svg', { class: 'icon', viewBox: '0 0 24 24', 'aria-hidden': 'true' }, svg('path', { d: PATHS[name] }));
 
+/** @param {IconName} name */
 export const iconTile = (name) => tile('', icon(name));
 
 export const folderTile = () => tile('folder', icon('folder'));
@@ -64,11 +68,18 @@ const FILE_KINDS = {
   'is-media': /\.(jpe?g|png|gif|webp|heic|svg|mp[34]|m4a|wav|flac|ogg|mov|mkv|webm)$/i,
 };
 
-/** Shows the extension of the name, if it has one, in the colour for its kind of file. */
-export const fileTile = (name) => tile(Object.keys(FILE_KINDS).find((kind) => FILE_KINDS[kind].test(name)) ?? '',
-  /\.(\w{1,4})$/.exec(name)?.[1].toUpperCase() ?? icon('file'));
+/**
+ * Shows the extension of the name, if it has one, in the colour for its kind of file.
+ * @param {string} name
+ */
+export const fileTile = (name) =>
+  tile(Object.keys(FILE_KINDS).find((kind) => FILE_KINDS[kind].test(name)) ?? '',
+    /\.(\w{1,4})$/.exec(name)?.[1].toUpperCase() ?? icon('file'));
 
-/** Shows the initials of a person or group. */
+/**
+ * Shows the initials of a person or group.
+ * @param {string} name
+ */
 export const faceTile = (name) => tile('face', name.split(/\s+/, 2).map(([first]) => first).join('').toUpperCase());
 
 const tile = (kind, content) => el('span', { class: `tile ${kind}`, 'aria-hidden': 'true' }, content);

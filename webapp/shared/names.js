@@ -1,6 +1,7 @@
 // Rules for the names of files and folders.
 
 const FORBIDDEN = /[<>:"\\|?*]/;
+// biome-ignore lint/suspicious/noControlCharactersInRegex: finding them is its purpose
 const CONTROL = /[\u0000-\u001f]/;
 const DEVICE = /^(con|prn|aux|nul|(?:com|lpt)[1-9¹²³]) *(?:\.|$)/i;
 const MAX_LENGTH = 255; // UTF-16 code units, in NTFS

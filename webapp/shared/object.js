@@ -41,9 +41,16 @@ export async function describe(id) {
     const base64 = new RegExp(`${algorithm}=:([^:]*):`).exec(field('Repr-Digest'))?.[1] ?? '';
     return toHex(Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)));
   };
-  return { id, url: address(id), name: fileName(field('Content-Disposition')), type: field('Content-Type'),
+  return {
+    id,
+    url: address(id),
+    name: fileName(field('Content-Disposition')),
+    type: field('Content-Type'),
     size: answer.headers.has('Content-Length') ? Number(field('Content-Length')) : null,
-    encoding: field('Content-Encoding'), sha256: digest('sha-256'), sha512: digest('sha-512') };
+    encoding: field('Content-Encoding'),
+    sha256: digest('sha-256'),
+    sha512: digest('sha-512'),
+  };
 }
 
 /** Whether the server has the object; also true if the request fails. */

@@ -2,13 +2,17 @@
 
 import { drive, send } from './http.js';
 
-/** Returns the entries of all pages of a route below /api/drive/. Parameters without a value are not sent. */
+/**
+ * Returns the entries of all pages of a route below /api/drive/. Parameters without a value are not sent.
+ * @param {string} route
+ * @param {Record<string, string | undefined>} [parameters]
+ */
 export async function allEntries(route, parameters = {}) {
   const url = new URL(drive(route));
   const entries = [];
   let after = null;
   do {
-    url.search = new URLSearchParams(Object.entries({ ...parameters, after }).filter(([, value]) => value));
+    url.search = new URLSearchParams(Object.entries({ ...parameters, after }).filter(([, value]) => value)).toString();
     const page = await send('GET', url.href);
     entries.push(...page.Entries);
     after = page.Next;
@@ -16,6 +20,11 @@ export async function allEntries(route, parameters = {}) {
   return entries;
 }
 
-/** Splits `items` into arrays of at most `size`. */
+/**
+ * Splits `items` into arrays of at most `size`.
+ * @template T
+ * @param {T[]} items
+ * @param {number} size
+ */
 export const batches = (items, size) =>
   Array.from({ length: Math.ceil(items.length / size) }, (_, index) => items.slice(index * size, (index + 1) * size));

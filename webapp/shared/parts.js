@@ -1,40 +1,72 @@
 // Parts of the account page and of the page behind a link. Their styles are in parts.css.
 
-import { el } from './dom.js';
+import { el, find } from './dom.js';
 import { button } from './forms.js';
 import { DriveUnavailable, RETRY_PAUSE, send } from './http.js';
 import { icon } from './icons.js';
 import { sentence } from './format.js';
 
-/** The top of a view. `title` is a text, or an element with the h1. */
+/** @import { Child, Content } from './dom.js' */
+/** @import { IconName } from './icons.js' */
+
+/**
+ * The top of a view. `title` is a text, or an element with the h1.
+ * @param {string | Node} title
+ * @param {Content} [about]
+ * @param {...Child} actions
+ */
 export function head(title, about, ...actions) {
   return el('div', { class: 'head' },
     el('div', {}, title instanceof Node ? title : el('h1', {}, title), el('p', {}, about)),
     el('div', { class: 'actions' }, actions));
 }
 
-/** A row of a list with the class rows. The name is a link if there is an `href`. */
+/**
+ * A row of a list with the class rows. The name is a link if there is an `href`.
+ * @param {{tile: Node, name: Content, href?: string, about?: Content}} parts
+ * @param {...Child} actions
+ */
 export function row({ tile, name, href, about }, ...actions) {
   return el('li', {}, tile,
     el('div', {}, el(href ? 'a' : 'span', { class: 'named', href }, name), about && el('small', {}, about)),
     el('div', { class: 'actions' }, actions));
 }
 
-/** A placeholder for an empty list. */
+/**
+ * A placeholder for an empty list.
+ * @param {IconName} picture
+ * @param {string} title
+ * @param {Content} text
+ */
 export function empty(picture, title, text) {
   return el('div', { class: 'card empty' }, icon(picture), el('h2', {}, title), el('p', {}, text));
 }
 
-/** A narrow card that is the only content of the page. */
+/**
+ * A narrow card that is the only content of the page.
+ * @param {Content} title
+ * @param {Content} text
+ * @param {...Child} children
+ */
 export function pageCard(title, text, ...children) {
   return el('div', { class: 'card lone stack' }, el('div', {}, el('h1', {}, title), el('p', {}, text)), children);
 }
 
-/** The title and text for a drive that cannot use its directory. */
-export const UNAVAILABLE = ['The drive is unavailable',
-  'This page tries again by itself. If it takes longer than a few minutes, tell the administrator.'];
+/**
+ * The title and text for a drive that cannot use its directory.
+ * @type {[string, string]}
+ */
+export const UNAVAILABLE = [
+  'The drive is unavailable',
+  'This page tries again by itself. If it takes longer than a few minutes, tell the administrator.',
+];
 
-/** A card with the failure. While the drive is unavailable, the card retries by itself as long as it is shown. */
+/**
+ * A card with the failure. While the drive is unavailable, the card retries by itself as long as it is shown.
+ * @param {Error} failure
+ * @param {() => unknown} retry
+ * @param {string | null} [title]
+ */
 export function errorCard(failure, retry, title = null) {
   if (failure instanceof DriveUnavailable && title === null) {
     const card = pageCard(...UNAVAILABLE);
@@ -47,6 +79,8 @@ export function errorCard(failure, retry, title = null) {
 
 /**
  * Calls `append` with the first entries of a list and whether more follow. Returns a button that loads the next page.
+ * @param {string} url
+ * @param {(entries: any[], hasMore: boolean) => unknown} append
  */
 export async function paged(url, append) {
   let after = null;
@@ -68,6 +102,7 @@ export async function paged(url, append) {
 /**
  * Returns a function that fills #main with the elements that `build` returns, and calls it whenever the URL fragment
  * changes. If calls overlap, the last one wins.
+ * @param {() => Promise<Content>} build
  */
 export function router(build) {
   const main = document.getElementById('main');
@@ -80,7 +115,7 @@ export function router(build) {
       const hadFocus = main.contains(document.activeElement);
       main.replaceChildren(el('div', {}, view));
       document.title = `${main.querySelector('h1').textContent} · API Drive`;
-      (main.querySelector('.lone input:not([readonly])') ?? (hadFocus ? main : null))?.focus({ preventScroll: true });
+      (find(main, '.lone input:not([readonly])') ?? (hadFocus ? main : null))?.focus({ preventScroll: true });
       document.documentElement.dataset.ready = '';
     }
   };

@@ -2,7 +2,12 @@
 
 const PAUSE_FACTOR = 10; // a step that takes one second is followed by a pause of ten
 
-/** Runs `step` every `interval` ms until the returned function is called. `onEnd` gets each error, or null. */
+/**
+ * Runs `step` every `interval` ms until the returned function is called. `onEnd` gets each error, or null.
+ * @param {() => Promise<unknown>} step
+ * @param {number} interval
+ * @param {(error: Error | null) => unknown} onEnd
+ */
 export function poll(step, interval, onEnd) {
   let timer;
   let isStopped = false;

@@ -3,12 +3,24 @@
 import { dayAndTime, plural } from './format.js';
 import { grantOf } from './shares.js';
 
-const PLACES = { servers: 'On the servers', members: 'On computers', clouds: 'In cloud storage',
-  external: 'On computers and in cloud storage' };
+const PLACES = {
+  servers: 'On the servers',
+  members: 'On computers',
+  clouds: 'In cloud storage',
+  external: 'On computers and in cloud storage',
+};
 const UNNAMED = { password: 'Password', provider: 'Single sign-on or cloud account', none: 'No credential' };
-const CREDENTIALS = { token: 'Token', 'app-password': 'App password', 'access-key': 'Access key', grant: 'App',
-  device: 'Device', 'password-link': 'Password link', link: 'Link to the admin page', writer: 'Writer token',
-  'backup-token': 'Backup token' };
+const CREDENTIALS = {
+  token: 'Token',
+  'app-password': 'App password',
+  'access-key': 'Access key',
+  grant: 'App',
+  device: 'Device',
+  'password-link': 'Password link',
+  link: 'Link to the admin page',
+  writer: 'Writer token',
+  'backup-token': 'Backup token',
+};
 
 /** Names a credential, for example "App password “laptop”". */
 export const credentialTitle = (kind, name) => UNNAMED[kind] ?? `${CREDENTIALS[kind] ?? 'Credential'} “${name}”`;
@@ -17,39 +29,80 @@ const place = (space, path) => (path ? `${space}/${path}` : `all files of ${spac
 
 /** For each kind: its title, its details, and what removing it does. */
 const KINDS = {
-  share: ({ Details }) => [`${Details.Kind === 'link' ? 'Link to' : 'Share of'} ${place(Details.Space, Details.Path)}`,
-    grantOf(Details), Details.Kind === 'bucket' ? 'deletes the bucket’s policy and ACLs' : 'ends it for good'],
-  credential: ({ Name, Details }) => [credentialTitle(Details.Kind, Name), `For ${Details.Account ?? 'the drive'}`,
-    'ends it for good'],
-  account: ({ Name, Details }, since) => [`Account ${Name}`,
-    new Date(Details.AccountCreatedAt) < since ? 'An older account that was reset or enabled'
+  share: ({ Details }) => [
+    `${Details.Kind === 'link' ? 'Link to' : 'Share of'} ${place(Details.Space, Details.Path)}`,
+    grantOf(Details),
+    Details.Kind === 'bucket' ? 'deletes the bucket’s policy and ACLs' : 'ends it for good',
+  ],
+  credential: ({ Name, Details }) => [
+    credentialTitle(Details.Kind, Name),
+    `For ${Details.Account ?? 'the drive'}`,
+    'ends it for good',
+  ],
+  account: ({ Name, Details }, since) => [
+    `Account ${Name}`,
+    new Date(Details.AccountCreatedAt) < since
+      ? 'An older account that was reset or enabled'
       : `Created ${dayAndTime(Details.AccountCreatedAt)}`,
-    'locks the account, which ends its password, devices and keys'],
-  administrator: ({ Name }) => [`Administrator ${Name}`, 'Can open all files, and manage people',
-    'makes it an ordinary account'],
-  member: ({ Name, Space, Details }) => [`${Name} as ${Details.Role} of ${Space}`, null,
-    `takes ${Name} out of the group`],
-  email: ({ Name, Details }) => [`E-mail address ${Details.Email}`, `Can reset the password of ${Name}`,
-    'leaves the account without an address'],
+    'locks the account, which ends its password, devices and keys',
+  ],
+  administrator: ({ Name }) => [
+    `Administrator ${Name}`,
+    'Can open all files, and manage people',
+    'makes it an ordinary account',
+  ],
+  member: ({ Name, Space, Details }) => [
+    `${Name} as ${Details.Role} of ${Space}`,
+    null,
+    `takes ${Name} out of the group`,
+  ],
+  email: ({ Name, Details }) => [
+    `E-mail address ${Details.Email}`,
+    `Can reset the password of ${Name}`,
+    'leaves the account without an address',
+  ],
   'second-factor': ({ Name }) => [`Second factor of ${Name}`, null, 'lets the password alone sign in'],
-  'encryption-key': ({ Name }) => [`Encryption password of ${Name}`, null,
-    'deletes its key, so that each encrypted group must give access again'],
-  provider: ({ Name, Details }) => [`Single sign-on with ${Name}`, Details.Url ?? Details.Issuer,
-    'turns it off for all people until its settings are saved again'],
-  store: ({ Name, Space, Details }) => [`Storage “${Name}” for ${Space ?? 'all accounts'}`,
+  'encryption-key': ({ Name }) => [
+    `Encryption password of ${Name}`,
+    null,
+    'deletes its key, so that each encrypted group must give access again',
+  ],
+  provider: ({ Name, Details }) => [
+    `Single sign-on with ${Name}`,
+    Details.Url ?? Details.Issuer,
+    'turns it off for all people until its settings are saved again',
+  ],
+  store: ({ Name, Space, Details }) => [
+    `Storage “${Name}” for ${Space ?? 'all accounts'}`,
     [Details.Url, Details.Bucket, Details.AllowsSignIn && 'Also signs in'].filter(Boolean).join(' · '),
-    'first moves its files to other storage'],
-  'storage-policy': ({ Space, Details }) => [`Where the files of ${Space} are stored`, PLACES[Details.Location],
-    'moves the files to the servers'],
-  webhook: ({ Space, Details }) => [`Webhook for ${place(Space, Details.Path)}`,
-    `Sends the names of files to ${Details.Url}`, 'deletes it'],
-  application: ({ Name, Details }) => [`Registered app “${Name}”`, Details.RedirectUris.join(' · '),
-    'ends the access that people have given it'],
+    'first moves its files to other storage',
+  ],
+  'storage-policy': ({ Space, Details }) => [
+    `Where the files of ${Space} are stored`,
+    PLACES[Details.Location],
+    'moves the files to the servers',
+  ],
+  webhook: ({ Space, Details }) => [
+    `Webhook for ${place(Space, Details.Path)}`,
+    `Sends the names of files to ${Details.Url}`,
+    'deletes it',
+  ],
+  application: ({ Name, Details }) => [
+    `Registered app “${Name}”`,
+    Details.RedirectUris.join(' · '),
+    'ends the access that people have given it',
+  ],
   lifecycle: ({ Name, Space }) => [`Lifecycle rules of ${Space}/${Name}`, 'Can delete files', 'deletes the rules'],
-  'object-lock': ({ Name, Space, Details: { Mode, Days } }) => [`Default retention of ${Space}/${Name}`,
-    Mode && `Locks new files for ${plural(Days, 'day')} (${Mode.toLowerCase()} mode)`, 'leaves new files unlocked'],
-  'join-token': ({ Details }) => ['Join token', Details.Server ? `Used by the server ${Details.Server}` : 'Not used',
-    Details.Server ? 'is not possible: an operator must expel the server' : 'deletes it'],
+  'object-lock': ({ Name, Space, Details: { Mode, Days } }) => [
+    `Default retention of ${Space}/${Name}`,
+    Mode && `Locks new files for ${plural(Days, 'day')} (${Mode.toLowerCase()} mode)`,
+    'leaves new files unlocked',
+  ],
+  'join-token': ({ Details }) => [
+    'Join token',
+    Details.Server ? `Used by the server ${Details.Server}` : 'Not used',
+    Details.Server ? 'is not possible: an operator must expel the server' : 'deletes it',
+  ],
 };
 
 /** The account and credential that made an entry, for example "ada · App password “laptop”". */
@@ -60,6 +113,9 @@ export const makerOf = ({ CreatedBy, CredentialKind, CredentialName }) =>
 export function describe(entry, since) {
   const [label, details, removal] = KINDS[entry.Kind](entry, since);
   const made = `Made ${dayAndTime(entry.CreatedAt)} by ${makerOf(entry)}`;
-  return { id: entry.Id, label,
-    hints: [details, entry.Client ? `${made} · from ${entry.Client}` : made, `Removing ${removal}.`] };
+  return {
+    id: entry.Id,
+    label,
+    hints: [details, entry.Client ? `${made} · from ${entry.Client}` : made, `Removing ${removal}.`],
+  };
 }

@@ -21,8 +21,11 @@ export const removeEntries = async (Ids) => (await send('POST', drive('review/re
  * before `lockedAt`, or before today.
  */
 export async function reviewPanel(subject, lockedAt) {
-  const since = field('Made since',
-    { name: 'since', type: 'date', value: firstDay(new Date(lockedAt ?? Date.now())) });
+  const since = field('Made since', {
+    name: 'since',
+    type: 'date',
+    value: firstDay(new Date(lockedAt ?? Date.now())),
+  });
   const maker = select('Made with', 'maker', []);
   const list = el('div');
   const status = el('div', { role: 'status' });
@@ -33,7 +36,8 @@ export async function reviewPanel(subject, lockedAt) {
     const from = start();
     const found = await allEntries('review', { ...subject, since: from.toISOString() });
     if (from.getTime() === start().getTime()) { // otherwise a later call is under way
-      entries = found.sort((one, other) => isShare(one) - isShare(other)); // many shares must not hide the rest
+      // Many shares must not hide the rest.
+      entries = found.sort((one, other) => Number(isShare(one)) - Number(isShare(other)));
       offerMakers(maker.control, entries);
       draw();
     }
@@ -41,12 +45,16 @@ export async function reviewPanel(subject, lockedAt) {
 
   function draw() {
     const shown = entries.filter((entry) => ['', makerOf(entry)].includes(maker.control.value));
-    list.replaceChildren(shown.length > 0 ? removalForm(shown.map((entry) => describe(entry, start())), status, load)
+    list.replaceChildren(shown.length > 0
+      ? removalForm(shown.map((entry) => describe(entry, start())), status, load)
       : el('p', {}, 'There is nothing from this time.'));
   }
 
-  since.addEventListener('change', () => load().catch(({ message }) =>
-    list.replaceChildren(el('p', { class: 'error', role: 'alert' }, sentence(message)))));
+  since.addEventListener('change',
+    () =>
+      load().catch(({ message }) =>
+        list.replaceChildren(el('p', { class: 'error', role: 'alert' }, sentence(message)))
+      ));
   maker.addEventListener('change', draw);
   await load();
   return el('div', { class: 'stack' }, el('div', { class: 'columns broad' }, since, maker), list, status);
@@ -59,8 +67,10 @@ function firstDay(last) {
 /** The choices come from the entries, so that they include credentials that have ended. */
 function offerMakers(control, entries) {
   const chosen = control.value;
-  control.replaceChildren(...Array.from(new Set(['', ...entries.map(makerOf), chosen]), (value) =>
-    el('option', { value, selected: value === chosen }, value || 'Any password or key')));
+  control.replaceChildren(
+    ...Array.from(new Set(['', ...entries.map(makerOf), chosen]),
+      (value) => el('option', { value, selected: value === chosen }, value || 'Any password or key')),
+  );
 }
 
 function removalForm(items, status, reload) {

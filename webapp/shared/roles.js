@@ -10,5 +10,6 @@ export const ROLES = {
 };
 
 /** A list to choose a role from, with `role` chosen. */
-export const roleSelect = (role, attributes) => el('select', attributes,
-  Object.entries(ROLES).map(([value, [title]]) => el('option', { value, selected: value === role }, title)));
+export const roleSelect = (role, attributes) =>
+  el('select', attributes,
+    Object.entries(ROLES).map(([value, [title]]) => el('option', { value, selected: value === role }, title)));

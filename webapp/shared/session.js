@@ -50,9 +50,9 @@ export async function showSession() {
     setTimeout(resolve, TIMEOUT, UNKNOWN);
   });
   const session = await Promise.race([loadSession().catch(() => UNKNOWN), late]);
-  const link = document.getElementById('account');
+  const link = /** @type {HTMLAnchorElement} */ (document.getElementById('account'));
   link.textContent = session.Account ? 'My files' : 'Sign in';
-  link.href = new URL(session.Account ? '../drive/' : '../account/', import.meta.url);
+  link.href = new URL(session.Account ? '../drive/' : '../account/', import.meta.url).href;
   link.hidden = false;
   return session;
 }

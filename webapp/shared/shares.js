@@ -31,14 +31,16 @@ export const urlOf = ({ Space, Path }) => drive(`files/${encodePath(`${Space}/${
 /** Whether the share stands for the S3 policy and ACLs of a bucket. */
 export const isBucket = ({ Kind }) => Kind === 'bucket';
 
-export const subjectOf = (share) => (isBucket(share) ? AUDIENCES.get(share.With) ?? share.With
+export const subjectOf = (share) => (isBucket(share)
+  ? AUDIENCES.get(share.With) ?? share.With
   : { link: 'Anyone with the link', everybody: 'Everyone' }[share.Kind] ?? share.With);
 
 export const isActive = ({ State }) => State === 'active';
 
 /** Marks a share that does not work, or a link that does not meet the rules; false for all others. */
 export function badgeOf(share) {
-  return isActive(share) ? share.BreaksRules && el('span', { class: 'badge warn' }, 'Breaks the rules')
+  return isActive(share)
+    ? share.BreaksRules && el('span', { class: 'badge warn' }, 'Breaks the rules')
     : el('span', { class: 'badge' }, PROBLEMS[share.State][0]);
 }
 
@@ -49,7 +51,8 @@ export function termsOf(share) {
   }
   const verbs = Object.keys(VERBS).filter((right) => share.Rights.includes(right)).map((right) => VERBS[right]);
   if (isBucket(share)) {
-    return share.With === null ? 'have no access at present'
+    return share.With === null
+      ? 'have no access at present'
       : `can ${list.format(verbs)} files, as far as the bucket’s S3 rules allow`;
   }
   return [
@@ -74,7 +77,7 @@ export function actionsOf(share, onDeleted) {
   const remove = () => send('DELETE', drive(`shares/${share.Id}`)).then(onDeleted);
   return [
     share.Url && isActive(share)
-      && button('Copy link', ({ currentTarget }) => copyWithFeedback(currentTarget, share.Url), '', name),
+    && button('Copy link', ({ currentTarget }) => copyWithFeedback(currentTarget, share.Url), '', name),
     iconButton('delete', label, name, () => confirmAction(`${label}?`, `${text} No file is deleted.`, label, remove)),
   ];
 }
@@ -82,5 +85,5 @@ export function actionsOf(share, onDeleted) {
 /** The shares of all pages of a route, the newest first. */
 export async function allShares(route) {
   const shares = await allEntries(route);
-  return shares.sort((one, other) => new Date(other.CreatedAt) - new Date(one.CreatedAt));
+  return shares.sort((one, other) => new Date(other.CreatedAt).getTime() - new Date(one.CreatedAt).getTime());
 }

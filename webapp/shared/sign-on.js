@@ -30,6 +30,7 @@ export const isBackFromProvider = () => new URLSearchParams(location.search).has
 /**
  * Sends the provider's answer to the server, and removes it from the address and the history. Resolves with {place,
  * failure}: the page that asked, and why the browser is not signed in.
+ * @returns {Promise<{place: string, failure?: Error}>}
  */
 export async function finishSignOn() {
   const answer = takeAnswer();
@@ -69,8 +70,13 @@ export function forwardConfirmation() {
 function takeAnswer() {
   const query = new URLSearchParams(location.search);
   history.replaceState(null, '', location.pathname);
-  return { State: query.get('state'), Code: query.get('code'), Issuer: query.get('iss'), Error: query.get('error'),
-    ErrorDescription: query.get('error_description') };
+  return {
+    State: query.get('state'),
+    Code: query.get('code'),
+    Issuer: query.get('iss'),
+    Error: query.get('error'),
+    ErrorDescription: query.get('error_description'),
+  };
 }
 
 /** Returns the steps of a trial once; null if none has just ended. */

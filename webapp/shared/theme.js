@@ -34,7 +34,7 @@
         }
         show();
       });
-      button.hidden = false;
+      button.removeAttribute('hidden');
       show();
     }
   });

@@ -30,8 +30,12 @@ export function tickList(legend, items) {
 
   function drawPage() {
     const drawn = rows.childElementCount;
-    rows.append(...items.slice(drawn, drawn + PAGE).map((item) => option(item.label,
-      { type: 'checkbox', change: tick([item]) }, item.hints.filter(Boolean).map((hint) => el('span', {}, hint)))));
+    rows.append(
+      ...items.slice(drawn, drawn + PAGE).map((item) =>
+        option(item.label, { type: 'checkbox', change: tick([item]) },
+          item.hints.filter(Boolean).map((hint) => el('span', {}, hint)))
+      ),
+    );
     more.hidden = rows.childElementCount === items.length;
     update();
   }

@@ -8,12 +8,18 @@ const element = document.getElementById('toast');
 let timer;
 let undoAction = null;
 
-/** Shows the text, a button for `undo`, and the element `extra`. A message that `stays` does not go away by itself. */
+/**
+ * Shows the text, a button for `undo`, and the element `extra`. A message that `stays` does not go away by itself.
+ * @param {import('./dom.js').Content} text
+ * @param {{undo?: (() => unknown) | null, extra?: Node | false | null, stays?: boolean}} [options]
+ */
 export function toast(text, { undo = null, extra = null, stays = false } = {}) {
   clearTimeout(timer);
   undoAction = undo;
-  element.replaceChildren(el('div', {}, el('p', {}, text), undo && button('Undo', undoLast, 'quiet'), extra,
-    iconButton('remove', 'Close', 'message', hide)));
+  element.replaceChildren(
+    el('div', {}, el('p', {}, text), undo && button('Undo', undoLast, 'quiet'), extra,
+      iconButton('remove', 'Close', 'message', hide)),
+  );
   timer = stays ? null : setTimeout(hideUnlessInUse, SHOWN);
 }
 

@@ -21,22 +21,24 @@ export function usage(space, action) {
   };
   return el('div', { class: 'usage' },
     el('p', {}, el('b', {}, bytes(used)), quota === null ? ' used, no limit ' : ` of ${bytes(quota)} used `,
-      quota !== null && used >= NEARLY_FULL * quota && el('span', { class: 'badge warn' },
-        used >= quota ? 'Full' : 'Nearly full')),
+      quota !== null && used >= NEARLY_FULL * quota
+        && el('span', { class: 'badge warn' }, used >= quota ? 'Full' : 'Nearly full')),
     quota !== null && el('div', {}, parts.map(segment)),
     el('ul', {},
-      parts.map((part) => el('li', {}, quota !== null && el('i', { 'data-part': part }),
-        `${PARTS[part]} ${bytes(space[part])}`))),
-    history(space), space.FileCount >= FILES_SHOWN_FROM * space.MaxFiles && fileCount(space),
+      parts.map((part) =>
+        el('li', {}, quota !== null && el('i', { 'data-part': part }), `${PARTS[part]} ${bytes(space[part])}`)
+      )), history(space), space.FileCount >= FILES_SHOWN_FROM * space.MaxFiles && fileCount(space),
     action && el('p', { class: 'actions' }, action));
 }
 
 function history(space) {
-  return [el('p', {}, el('b', {}, bytes(space.Versions + space.Trash)),
-    ` of ${bytes(space.HistoryBudget)} extra for versions and trash, kept for ${plural(space.HistoryDays, 'day')}`),
-  el('ul', {}, Object.keys(BEYOND_QUOTA).filter((part) => space[part] > 0)
-    .map((part) => el('li', {}, `${BEYOND_QUOTA[part]} ${bytes(space[part])}`))),
-  space.HistoryCutAt && el('p', {}, el('span', { class: 'badge warn' }, 'Shortened'), ' ', HISTORY_CUT)];
+  return [
+    el('p', {}, el('b', {}, bytes(space.Versions + space.Trash)),
+      ` of ${bytes(space.HistoryBudget)} extra for versions and trash, kept for ${plural(space.HistoryDays, 'day')}`),
+    el('ul', {}, Object.keys(BEYOND_QUOTA).filter((part) => space[part] > 0)
+      .map((part) => el('li', {}, `${BEYOND_QUOTA[part]} ${bytes(space[part])}`))),
+    space.HistoryCutAt && el('p', {}, el('span', { class: 'badge warn' }, 'Shortened'), ' ', HISTORY_CUT),
+  ];
 }
 
 /** Few spaces ever come near this second limit, so it appears only then. */

@@ -6,9 +6,14 @@ import { icon } from './icons.js';
 import { preview } from './preview.js';
 import { withQuery } from './preview/source.js';
 
+/** @typedef {{label: string, icon: import('./icons.js').IconName, run: () => unknown}} Action */
+
 /**
- * Shows files[index], and calls `onMove` with each new index. `actionsFor` returns {label, icon, run} for each further
- * button of a file. Returns {closed, close, reload}.
+ * Shows files[index], and calls `onMove` with each new index. `actionsFor` returns the further buttons of a file.
+ * Returns {closed, close, reload}.
+ * @param {{Name: string, Size: number, url: string, save?: () => unknown}[]} files
+ * @param {number} index
+ * @param {{onMove?: (index: number) => unknown, actionsFor?: (file: object) => Action[]}} [options]
  */
 export function openViewer(files, index, { onMove, actionsFor = () => [] } = {}) {
   let position = index;
@@ -16,12 +21,17 @@ export function openViewer(files, index, { onMove, actionsFor = () => [] } = {})
   const name = el('h2', { id: 'viewer-name' });
   const about = el('small');
   const actions = el('span');
-  const download = el('a', { class: 'button only', title: 'Download', 'aria-label': 'Download', click: (event) => {
-    if (files[position].save) {
-      event.preventDefault();
-      files[position].save();
-    }
-  } }, icon('download'));
+  const download = el('a', {
+    class: 'button only',
+    title: 'Download',
+    'aria-label': 'Download',
+    click: (event) => {
+      if (files[position].save) {
+        event.preventDefault();
+        files[position].save();
+      }
+    },
+  }, icon('download'));
   const show = async () => {
     const file = files[position];
     const own = el('div', { class: 'viewer-stage' }, el('p', { class: 'no-preview' }, 'Loading …'));
@@ -55,9 +65,9 @@ export function openViewer(files, index, { onMove, actionsFor = () => [] } = {})
   const closeButton = tool('remove', 'Close', close);
   const dialog = el('dialog', { class: 'viewer', 'aria-labelledby': name.id, keydown },
     el('div', { class: 'viewer-bar' }, el('div', { 'aria-live': 'polite' }, name, about), actions,
-      files.length > 1 && el('span', { class: 'viewer-steps' }, tool('left', 'Previous file', () => move(-1)),
-        tool('right', 'Next file', () => move(1))),
-      download, closeButton), stage);
+      files.length > 1
+        && el('span', { class: 'viewer-steps' }, tool('left', 'Previous file', () => move(-1)),
+          tool('right', 'Next file', () => move(1))), download, closeButton), stage);
   const closed = new Promise((resolve) => {
     dialog.addEventListener('close', resolve);
   }).then(() => dialog.remove());

@@ -65,7 +65,8 @@ export class Route {
       }
       if (answer.isTooLarge) {
         throw new Failure(
-          'A proxy in front of the server refuses requests of 64 KiB. Ask its administrator to allow 4 MiB.');
+          'A proxy in front of the server refuses requests of 64 KiB. Ask its administrator to allow 4 MiB.',
+        );
       }
       let wait = answer.wait;
       let reason = answer.reason;
@@ -93,9 +94,12 @@ export class Route {
     let response;
     let body;
     try {
-      response = await fetch(this.url,
-        { method: 'POST', headers: { 'Content-Type': 'application/bson', ...csrfHeader() },
-        body: concat(requests.flat()), signal: AbortSignal.any([this.gate.signal, AbortSignal.timeout(TIMEOUT_MS)]) });
+      response = await fetch(this.url, {
+        method: 'POST',
+        headers: { 'Content-Type': 'application/bson', ...csrfHeader() },
+        body: concat(requests.flat()),
+        signal: AbortSignal.any([this.gate.signal, AbortSignal.timeout(TIMEOUT_MS)]),
+      });
       body = new Uint8Array(await response.arrayBuffer());
     } catch (cause) {
       this.gate.signal.throwIfAborted();
@@ -104,8 +108,10 @@ export class Route {
     if (response.status === TOO_LARGE) {
       return { isTooLarge: true };
     }
-    if (response.status === TOO_MANY_REQUESTS || response.status === UNAVAILABLE
-      || GATEWAY_FAILURES.includes(response.status)) {
+    if (
+      response.status === TOO_MANY_REQUESTS || response.status === UNAVAILABLE
+      || GATEWAY_FAILURES.includes(response.status)
+    ) {
       const retryAfter = Number.parseInt(response.headers.get('Retry-After') ?? '', 10);
       return { wait: Number.isNaN(retryAfter) ? undefined : retryAfter, reason: detailOf(response, body) };
     }
@@ -123,7 +129,8 @@ export class Route {
   /** Waits for Retry-After if there is one. Otherwise backs off exponentially with jitter, or until back online. */
   async #backOff(retryAfter, reason, failures) {
     const max = Math.min(MAX_BACKOFF_MS, MIN_BACKOFF_MS * 2 ** Math.min(failures - 1, 10));
-    const milliseconds = retryAfter === undefined ? max / 2 + Math.random() * max / 2
+    const milliseconds = retryAfter === undefined
+      ? max / 2 + Math.random() * max / 2
       : Math.max(1, retryAfter) * 1_000;
     this.onWait({ reason, seconds: milliseconds / 1_000 });
     const online = retryAfter === undefined && new Promise((resolve) => {
@@ -149,8 +156,9 @@ function parseResponse(body, expected) {
   try {
     documents = readDocuments(body);
   } catch (cause) {
-    throw new Failure('The response cannot be read. Is another program running at the address of the server?',
-      { cause });
+    throw new Failure('The response cannot be read. Is another program running at the address of the server?', {
+      cause,
+    });
   }
   if (documents.length !== expected) {
     throw new Failure(`The server returned ${documents.length} results for ${expected} chunks.`);

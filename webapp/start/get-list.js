@@ -45,7 +45,8 @@ export class GetList {
     const get = { worker, file, index, row: new Row(file.name, length) };
     this.list.prepend(get.row.root);
     const unchecked = file.unverifiable > 0
-      ? ` · ${count(file.unverifiable)} chunks cannot be checked: the .apidrive file has no digests` : '';
+      ? ` · ${count(file.unverifiable)} chunks cannot be checked: the .apidrive file has no digests`
+      : '';
     get.row.show('ready', `${bytes(length)}${unchecked}`);
     this.#ready(get, 'Get file');
     return get;
@@ -69,10 +70,14 @@ export class GetList {
     }
     this.#busy++;
     const send = (type) => get.worker.postMessage({ type, index: get.index });
-    get.row.run({ pause: () => send('pause'), resume: () => send('resume'), cancel: () => {
-      get.isCancelled = true;
-      send('cancel');
-    } });
+    get.row.run({
+      pause: () => send('pause'),
+      resume: () => send('resume'),
+      cancel: () => {
+        get.isCancelled = true;
+        send('cancel');
+      },
+    });
     get.worker.postMessage({ type: 'get', index: get.index, handle, csrf: csrfToken() });
   }
 
@@ -93,8 +98,11 @@ export class GetList {
       get.row.actions(get.row.removeAction);
     } else {
       get.row.end('done', 'Downloaded and checked');
-      get.row.actions({ label: 'Save again', href: URL.createObjectURL(message.file),
-        download: safeFileName(get.file.name) }, get.row.removeAction);
+      get.row.actions({
+        label: 'Save again',
+        href: URL.createObjectURL(message.file),
+        download: safeFileName(get.file.name),
+      }, get.row.removeAction);
       get.row.root.querySelector('.actions a').click();
     }
   }

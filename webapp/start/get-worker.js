@@ -88,13 +88,16 @@ class Get {
       missing += results.filter((result) => result.status !== undefined).length;
     }
     const others = this.manifest.servers().filter((server) => server !== self.location.origin);
-    const summary = missing === 0 ? `A chunk is missing: ${first.message}.`
+    const summary = missing === 0
+      ? `A chunk is missing: ${first.message}.`
       : `${missing.toLocaleString('en-GB')} of ${this.manifest.count.toLocaleString('en-GB')} chunks `
         + `(${(100 * missing / this.manifest.count).toFixed(1)} %) are not on this server: `
         + `they expired, are damaged, or were never stored here.`;
-    return `${summary} ${others.length > 0
-      ? `They may be on ${others.join(', ')}. To ask all servers, run: java -jar apidrive.war get FILE.apidrive`
-      : 'The .apidrive file names no other server. If you still have the file, store it again.'}`;
+    return `${summary} ${
+      others.length > 0
+        ? `They may be on ${others.join(', ')}. To ask all servers, run: java -jar apidrive.war get FILE.apidrive`
+        : 'The .apidrive file names no other server. If you still have the file, store it again.'
+    }`;
   }
 }
 
@@ -104,12 +107,21 @@ const gates = new Map();
 async function open(file) {
   try {
     files = await readManifest(file);
-    self.postMessage({ type: 'opened',
-      files: files.map((one) => ({ name: one.name, count: one.count, length: one.length(),
-      unverifiable: one.unverifiable(), servers: one.servers() })) });
+    self.postMessage({
+      type: 'opened',
+      files: files.map((one) => ({
+        name: one.name,
+        count: one.count,
+        length: one.length(),
+        unverifiable: one.unverifiable(),
+        servers: one.servers(),
+      })),
+    });
   } catch (failure) {
-    self.postMessage({ type: 'unreadable',
-      reason: failure instanceof Failure ? failure.message : `Unexpected error: ${failure}` });
+    self.postMessage({
+      type: 'unreadable',
+      reason: failure instanceof Failure ? failure.message : `Unexpected error: ${failure}`,
+    });
   }
 }
 
@@ -126,8 +138,12 @@ async function get(index, handle) {
   } catch (failure) {
     gate.cancel();
     await sink?.abort().catch(() => {}); // the user needs the original error
-    report.end({ type: 'failed', reason: failure instanceof Failure ? failure.message
-      : `The file could not be written: ${failure.message ?? failure}` });
+    report.end({
+      type: 'failed',
+      reason: failure instanceof Failure
+        ? failure.message
+        : `The file could not be written: ${failure.message ?? failure}`,
+    });
   }
 }
 

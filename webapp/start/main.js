@@ -11,7 +11,8 @@ import { cleanUp as cleanUpUploads } from '../shared/transfer/unfinished.js';
 import { isUploading, showEarlier, upload } from './uploads.js';
 import { lifetime } from '../shared/format.js';
 
-const advanced = document.getElementById('advanced');
+const advanced = /** @type {HTMLDetailsElement} */ (document.getElementById('advanced'));
+const days = /** @type {HTMLSelectElement} */ (document.getElementById('days'));
 const rows = document.getElementById('chunk-rows');
 const putQueue = new PutQueue(rows);
 const getList = new GetList(rows);
@@ -33,7 +34,7 @@ async function showAccess() {
 async function transfer(files, mode) {
   await sessionLoaded; // requests need the CSRF token of the session
   if (mode === 'share') {
-    upload(files, Number(document.getElementById('days').value));
+    upload(files, Number(days.value));
     return;
   }
   advanced.open = true;
@@ -44,7 +45,7 @@ async function transfer(files, mode) {
 }
 
 for (const mode of ['share', 'put', 'get']) {
-  const input = document.getElementById(`${mode}-input`);
+  const input = /** @type {HTMLInputElement} */ (document.getElementById(`${mode}-input`));
   document.getElementById(`${mode}-choose`).addEventListener('click', () => input.click());
   input.addEventListener('change', () => {
     transfer([...input.files], mode);

@@ -37,8 +37,9 @@ class Entries {
     const urls = [...members.keys()].filter((name) => /^url\d{1,6}$/.test(name)).map((name) => members.get(name))
       .filter((url) => typeof url === 'string' && url.trim() !== '');
     check(urls.length > 0, `the chunk of order ${order} has no URL`);
-    urls.forEach((url) => check(/^https?:\/\//i.test(url) && URL.canParse(url),
-      `'${url}' is not an http or https URL`));
+    urls.forEach((url) =>
+      check(/^https?:\/\//i.test(url) && URL.canParse(url), `'${url}' is not an http or https URL`)
+    );
     this.#grow();
     this.orders[this.count] = order;
     this.sizes[this.count] = size;
@@ -101,7 +102,8 @@ export class Manifest {
   digest(order) {
     const entry = this.#entryOf[order];
     return this.#entries.isDigested[entry]
-      ? this.#entries.digests.subarray(entry * DIGEST_BYTES, (entry + 1) * DIGEST_BYTES) : null;
+      ? this.#entries.digests.subarray(entry * DIGEST_BYTES, (entry + 1) * DIGEST_BYTES)
+      : null;
   }
 
   /** Whether the length and digest match all that the manifest records about the chunk. */
@@ -155,12 +157,12 @@ export async function readManifest(file) {
   try {
     skeleton = JSON.parse(await skeletonOf(file, (text) => entries.add(text)));
   } catch (cause) {
-    throw cause instanceof Failure ? cause
+    throw cause instanceof Failure
+      ? cause
       : new Failure(`This is not an .apidrive file: it is not JSON (${cause.message}).`, { cause });
   }
   check(skeleton !== null && typeof skeleton === 'object' && !Array.isArray(skeleton) && Object.keys(skeleton)
-    .length > 0,
-    'it names no file');
+    .length > 0, 'it names no file');
   const files = Object.entries(skeleton).map(([name, indices]) => {
     check(Array.isArray(indices) && indices.every(Number.isInteger),
       `the value of '${name}' is not an array of chunks`);

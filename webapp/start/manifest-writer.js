@@ -9,6 +9,7 @@ const ENTRIES = 4_096; // per Blob: the browser moves Blobs to disk when there a
 /** Builds a manifest Blob from the concatenated digests of the chunks. `urlsOf(order)` returns a chunk's URLs. */
 export function manifestOf(name, size, digests, urlsOf) {
   const count = digests.length / DIGEST_BYTES;
+  /** @type {BlobPart[]} */
   const parts = [`{${JSON.stringify(name)}:[`];
   for (let from = 0; from < count; from += ENTRIES) {
     let text = '';

@@ -46,8 +46,8 @@ export class PutQueue {
     put.worker = new Worker(new URL('put-worker.js', import.meta.url), { type: 'module' });
     put.worker.addEventListener('message', ({ data }) => this.#onMessage(put, data));
     put.worker.addEventListener('error',
-      () => this.#onMessage(put,
-        { type: 'failed', reason: 'The page’s worker could not be started. Reload the page.' }));
+      () =>
+        this.#onMessage(put, { type: 'failed', reason: 'The page’s worker could not be started. Reload the page.' }));
     const send = (type) => () => put.worker.postMessage({ type });
     put.row.run({ pause: send('pause'), resume: send('resume'), cancel: () => this.#end(put) });
     put.worker.postMessage({ type: 'put', file: put.file, csrf: csrfToken() });
@@ -68,11 +68,16 @@ export class PutQueue {
       const known = put.known > 0 ? ` (${bytes(put.known)} were already stored)` : '';
       put.row.end('done', `Stored${known}. Without its .apidrive file you cannot get it back.`);
       let isSaved = false;
-      put.row.actions({ label: 'Save .apidrive file', kind: 'primary', href: URL.createObjectURL(message.manifest),
-        download: `${put.file.name}.apidrive`, act: () => {
+      put.row.actions({
+        label: 'Save .apidrive file',
+        kind: 'primary',
+        href: URL.createObjectURL(message.manifest),
+        download: `${put.file.name}.apidrive`,
+        act: () => {
           this.unsaved -= isSaved ? 0 : 1;
           isSaved = true;
-        } });
+        },
+      });
       this.#end(put);
     } else {
       put.row.end('failed', message.reason);

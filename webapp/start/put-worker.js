@@ -58,7 +58,8 @@ class Put {
     } catch (cause) {
       throw new Failure(
         'This cannot be read: it is a folder, or the file was changed or moved. Choose the file again.',
-        { cause });
+        { cause },
+      );
     }
     return Promise.all(Array.from({ length: until - from }, async (_, i) => {
       const data = bytes.subarray(i * MAX_CHUNK_BYTES, (i + 1) * MAX_CHUNK_BYTES);
@@ -117,7 +118,9 @@ self.addEventListener('message', async ({ data: message }) => {
     put.report.end({ type: 'done', manifest });
   } catch (failure) {
     gate.cancel();
-    put.report.end({ type: 'failed',
-      reason: failure instanceof Failure ? failure.message : `Unexpected error: ${failure}` });
+    put.report.end({
+      type: 'failed',
+      reason: failure instanceof Failure ? failure.message : `Unexpected error: ${failure}`,
+    });
   }
 });

@@ -24,8 +24,10 @@ export class Replicas {
   /** Checks whether this node is in a network. After an error, assumes a single node. */
   async discover(signal) {
     try {
-      const response = await fetch(`${this.base}/api/drive/servers?limit=${MAX_SERVERS}`,
-        { headers: { Accept: 'application/json', ...csrfHeader() }, signal });
+      const response = await fetch(`${this.base}/api/drive/servers?limit=${MAX_SERVERS}`, {
+        headers: { Accept: 'application/json', ...csrfHeader() },
+        signal,
+      });
       const servers = response.ok ? await response.json() : [];
       this.#online = servers.filter((server) => !OFFLINE_STATES.includes(server.State))
         .map((server) => trimSlashes(server.Url));
@@ -39,7 +41,8 @@ export class Replicas {
   /** Records the URLs of the servers that store the chunk. */
   record(order, urls) {
     const reported = this.#isNetwork
-      ? (urls ?? []).filter((url) => /^https?:\/\//.test(url) && URL.canParse(url)).map(trimSlashes) : [];
+      ? (urls ?? []).filter((url) => /^https?:\/\//.test(url) && URL.canParse(url)).map(trimSlashes)
+      : [];
     const all = reported.length > 0 && this.#isListed ? reported : [...new Set([...reported, this.base])];
     const key = all.join('\n');
     if (!this.#known.has(key)) {

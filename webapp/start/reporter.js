@@ -49,7 +49,12 @@ export class Reporter {
 
   #send() {
     this.#timer = null;
-    self.postMessage({ ...this.#context, type: 'progress', done: this.#done, known: this.#known,
-      waiting: this.#waiting });
+    self.postMessage({
+      ...this.#context,
+      type: 'progress',
+      done: this.#done,
+      known: this.#known,
+      waiting: this.#waiting,
+    });
   }
 }

@@ -47,7 +47,8 @@ class PrivateSink {
     if (length !== null && length > quota - usage) {
       throw new Failure(
         'Your browser does not have enough space for the file. Free some disk space, or use the command line: '
-        + 'java -jar apidrive.war get FILE.apidrive');
+          + 'java -jar apidrive.war get FILE.apidrive',
+      );
     }
     const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle(FOLDER, { create: true });
     const name = crypto.randomUUID();

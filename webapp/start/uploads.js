@@ -17,7 +17,7 @@ const DAY = 86_400_000; // ms
 const EARLIER = 10; // rows of earlier uploads that show without a click
 
 const list = document.getElementById('upload-rows');
-const dialog = document.getElementById('delete');
+const dialog = /** @type {HTMLDialogElement} */ (document.getElementById('delete'));
 const entries = new Map(); // the entries of finished.js, by row
 let queue = [];
 let running = 0;
@@ -50,17 +50,22 @@ export function showEarlier() {
   });
 }
 
-document.getElementById('copy-all').addEventListener('click', ({ currentTarget }) => {
-  copyWithFeedback(currentTarget,
-    Array.from(list.querySelectorAll('a[href]'), (item) => `${item.textContent}: ${item.href}`).join('\n'));
+const copyAll = document.getElementById('copy-all');
+copyAll.addEventListener('click', () => {
+  const links = [...list.querySelectorAll('a')].filter((link) => link.hasAttribute('href'));
+  copyWithFeedback(copyAll, links.map((link) => `${link.textContent}: ${link.href}`).join('\n'));
 });
 
 function enqueue(item) {
   item.row.show('queued', `${bytes(item.file.size)} · in the queue`);
-  item.row.actions({ label: 'Cancel', icon: 'remove', act: () => {
-    queue = queue.filter((other) => other !== item);
-    item.row.remove();
-  } });
+  item.row.actions({
+    label: 'Cancel',
+    icon: 'remove',
+    act: () => {
+      queue = queue.filter((other) => other !== item);
+      item.row.remove();
+    },
+  });
   queue.push(item);
   advance();
 }
@@ -102,8 +107,10 @@ async function run(item) {
 function showResult(ids) {
   const isAlbum = ids.length > 1 && ids.length <= MAX_FILES_IN_LINK;
   const copy = ({ currentTarget }) => copyWithFeedback(currentTarget, link(ids.join(',')));
-  toast(`${plural(ids.length, 'file')} uploaded.`,
-    { extra: isAlbum && button('Copy as one link', copy, 'quiet'), stays: isAlbum });
+  toast(`${plural(ids.length, 'file')} uploaded.`, {
+    extra: isAlbum && button('Copy as one link', copy, 'quiet'),
+    stays: isAlbum,
+  });
 }
 
 /** The expiry time of a new upload, or null. If the same bytes were uploaded before, the latest expiry applies. */
@@ -119,8 +126,11 @@ function showLink(row, entry) {
   row.warn(windowsWarning(entry.name));
   row.show('done', `${until(entry.endsAt) ?? 'until deleted'} · ${bytes(entry.size)}`,
     ` · uploaded ${date(entry.at)} · ${address.replace(/^https?:\/\//, '')}`);
-  row.actions({ label: 'Copy link', act: ({ currentTarget }) => copyWithFeedback(currentTarget, address) },
-    { label: 'Delete', icon: 'delete', act: () => confirmDelete(row, entry) });
+  row.actions({ label: 'Copy link', act: ({ currentTarget }) => copyWithFeedback(currentTarget, address) }, {
+    label: 'Delete',
+    icon: 'delete',
+    act: () => confirmDelete(row, entry),
+  });
 }
 
 async function showAgain(entry) {

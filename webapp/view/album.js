@@ -10,8 +10,10 @@ const DOWNLOAD_PAUSE_MS = 300; // browsers drop downloads that start too close t
 
 /** Describes the objects that still exist. Throws NotFound if there is none. */
 export async function describeAll(ids) {
-  const objects = await Promise.all(ids.map((id) => describe(id)
-    .catch((failure) => (failure instanceof NotFound ? null : Promise.reject(failure)))));
+  const objects = await Promise.all(ids.map((id) =>
+    describe(id)
+      .catch((failure) => (failure instanceof NotFound ? null : Promise.reject(failure)))
+  ));
   if (!objects.some(Boolean)) {
     throw new NotFound();
   }
@@ -19,8 +21,14 @@ export async function describeAll(ids) {
 }
 
 /** An object in the form that preview.js takes. */
-export const fileOf = ({ name, size, type, encoding, url }) => ({ Name: name ?? 'A file without a name', Size: size,
-  MediaType: type, ContentEncoding: encoding, url, isObject: true });
+export const fileOf = ({ name, size, type, encoding, url }) => ({
+  Name: name ?? 'A file without a name',
+  Size: size,
+  MediaType: type,
+  ContentEncoding: encoding,
+  url,
+  isObject: true,
+});
 
 /** Starts the download of each file that is listed in `list`. */
 export async function downloadAll(list) {
@@ -36,8 +44,12 @@ export function album(objects) {
     const row = new Row(Name, Size);
     row.link(`#${objects[index].id}`);
     row.show('done', Size === null ? '' : bytes(Size));
-    row.actions({ label: 'View', act: () => openViewer(files, index) },
-      { label: 'Download', icon: 'download', href: `${address(objects[index].id)}?download`, download: Name });
+    row.actions({ label: 'View', act: () => openViewer(files, index) }, {
+      label: 'Download',
+      icon: 'download',
+      href: `${address(objects[index].id)}?download`,
+      download: Name,
+    });
     return row.root;
   }));
 }

@@ -24,7 +24,7 @@ async function show() {
   byId('download').hidden = ids.length > 1;
   byId('download-all').hidden = ids.length === 1;
   byId('stage').replaceChildren();
-  document.querySelector('.viewer')?.close();
+  /** @type {HTMLDialogElement} */ (document.querySelector('.viewer'))?.close();
   if (location.hash === '') {
     showError('No file in this link',
       'The part that names the file is missing. Copy the whole link and open it again.');
@@ -50,7 +50,7 @@ async function show() {
 
 async function present(object, render) {
   title(fileOf(object).Name, object.size === null ? '' : bytes(object.size));
-  byId('download').href = `${address(object.id)}?download`;
+  byId('download').setAttribute('href', `${address(object.id)}?download`);
   byId('details').replaceChildren(...details(object));
   byId('actions').hidden = false;
   byId('more').hidden = false;
@@ -74,7 +74,7 @@ function explain(failure) {
     showError('This file is gone', 'It was deleted or has expired. Ask the sender to upload it again.');
   } else if (failure instanceof SignedOut) {
     showError('Sign in to open this file', 'On this server, only people with an account can open it.');
-    byId('sign-in').href = `../account/#back/view/${location.hash.slice(1)}`;
+    byId('sign-in').setAttribute('href', `../account/#back/view/${location.hash.slice(1)}`);
     byId('sign-in').hidden = false;
     byId('home').hidden = true;
   } else {
@@ -96,13 +96,13 @@ function title(name, about) {
 }
 
 byId('again').addEventListener('click', show);
-byId('download-all').addEventListener('click', async ({ currentTarget: button }) => {
+byId('download-all').addEventListener('click', async ({ currentTarget }) => {
+  const button = /** @type {HTMLButtonElement} */ (currentTarget);
   button.disabled = true;
   await downloadAll(byId('stage'));
   button.disabled = false;
 });
-byId('copy').addEventListener('click',
-  ({ currentTarget }) => copyWithFeedback(currentTarget, link(location.hash.slice(1))));
+byId('copy').addEventListener('click', () => copyWithFeedback(byId('copy'), link(location.hash.slice(1))));
 document.querySelector('[data-skip]').addEventListener('click', (event) => {
   event.preventDefault(); // the URL fragment names the file
   byId('main').focus();

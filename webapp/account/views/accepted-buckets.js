@@ -16,22 +16,26 @@ export async function acceptedBuckets(reload) {
       el('div', {}, el('h2', {}, 'Buckets of others'),
         el('p', {}, 'Accept the bucket of a colleague or a group before your S3 programs write to it.')),
       button('Accept a bucket', () => accept(reload))),
-    el('ul', { class: 'rows' }, buckets.map(({ Name, Owner }) =>
-      row({ tile: iconTile('bucket'), name: Name, about: `Belongs to ${Owner}` },
-        button('Remove', () => remove(Name, reload), '', Name)))));
+    el('ul', { class: 'rows' },
+      buckets.map(({ Name, Owner }) =>
+        row({ tile: iconTile('bucket'), name: Name, about: `Belongs to ${Owner}` },
+          button('Remove', () => remove(Name, reload), '', Name))
+      )));
 }
 
 function accept(reload) {
   const dialog = openDialog('Accept a bucket');
-  dialog.show(form([
-    el('p', {}, 'Its owner must allow you to write there, and can read all that you write.'),
-    field('Bucket', { name: 'bucket', required: true, ...VERBATIM }),
-    field('Owner', { name: 'owner', required: true, ...VERBATIM }, 'An account or a group, such as maria.lopez.'),
-  ], [button('Cancel', dialog.close), submit('Accept bucket')], async ({ bucket, owner }) => {
-    await send('POST', BUCKETS, { Name: bucket.trim(), Owner: owner.trim().toLowerCase() });
-    dialog.close();
-    await reload();
-  }));
+  dialog.show(
+    form([
+      el('p', {}, 'Its owner must allow you to write there, and can read all that you write.'),
+      field('Bucket', { name: 'bucket', required: true, ...VERBATIM }),
+      field('Owner', { name: 'owner', required: true, ...VERBATIM }, 'An account or a group, such as maria.lopez.'),
+    ], [button('Cancel', dialog.close), submit('Accept bucket')], async ({ bucket, owner }) => {
+      await send('POST', BUCKETS, { Name: bucket.trim(), Owner: owner.trim().toLowerCase() });
+      dialog.close();
+      await reload();
+    }),
+  );
 }
 
 function remove(name, reload) {

@@ -16,6 +16,7 @@ const DEBOUNCE_MS = 200;
 const membersUrl = (group, name) => drive(`groups/${group.Name}/members${name ? `/${encodeURIComponent(name)}` : ''}`);
 const link = (href, text) => el('a', { class: 'button', href }, text);
 
+/** @type {import('../main.js').View} */
 export const groups = {
   title: 'Groups',
   icon: 'people',
@@ -25,11 +26,22 @@ export const groups = {
     if (group) {
       return showGroup(group, session, reload);
     }
-    return [head('Groups', 'A group has files of its own. They stay when a member leaves.'), all.length === 0
-      ? empty('people', 'You are in no group', 'An administrator creates groups, and their managers add members.')
-      : el('ul', { class: 'rows' }, all.map(({ Name, DisplayName, Role, Used }) => row({ tile: iconTile('people'),
-        name: DisplayName, href: `#groups/${Name}`, about: `${ROLES[Role][0]} · ${bytes(Used)}` },
-      el('a', { class: 'button', href: `#groups/${Name}`, 'aria-label': `Members: ${DisplayName}` }, 'Members'))))];
+    return [
+      head('Groups', 'A group has files of its own. They stay when a member leaves.'),
+      all.length === 0
+        ? empty('people', 'You are in no group', 'An administrator creates groups, and their managers add members.')
+        : el('ul', { class: 'rows' },
+          all.map(({ Name, DisplayName, Role, Used }) =>
+            row({
+              tile: iconTile('people'),
+              name: DisplayName,
+              href: `#groups/${Name}`,
+              about: `${ROLES[Role][0]} · ${bytes(Used)}`,
+            },
+              el('a', { class: 'button', href: `#groups/${Name}`, 'aria-label': `Members: ${DisplayName}` },
+                'Members'))
+          )),
+    ];
   },
 };
 
@@ -42,18 +54,22 @@ async function showGroup(group, session, reload) {
     head(group.DisplayName, `Your role: ${title}.${managers.length > 0 ? '' : ' Administrators run this group.'}`,
       link(`../drive/#files/${group.Name}/`, 'Open files'),
       isManaged && button('Add a member', () => addMember(group, members, reload), 'primary')),
-    el('ul', { class: 'rows', 'aria-label': 'Members' }, members.map((member) => row({
-      tile: faceTile(member.DisplayName),
-      name: member.DisplayName,
-      about: [member.Name === session.Account ? 'You' : member.Name, member.IsDisabled && 'disabled']
-        .filter(Boolean).join(' · '),
-    }, ...isManaged ? controls(group, member, session, reload)
-      : [el('span', { class: 'badge' }, ROLES[member.Role][0])]))),
-    isManaged && el('section', { class: 'part' },
+    el('ul', { class: 'rows', 'aria-label': 'Members' }, members.map((member) =>
+      row({
+        tile: faceTile(member.DisplayName),
+        name: member.DisplayName,
+        about: [member.Name === session.Account ? 'You' : member.Name, member.IsDisabled && 'disabled']
+          .filter(Boolean).join(' · '),
+      }, ...isManaged
+        ? controls(group, member, session, reload)
+        : [el('span', { class: 'badge' }, ROLES[member.Role][0])])
+    )),
+    isManaged
+    && el('section', { class: 'part' },
       el('div', { class: 'head' }, el('div', {}, el('h2', {}, 'Storage and history'))),
-      el('div', { class: 'card stack' }, usage(group), el('div', { class: 'actions' },
-        button('Keep versions for…', () => editHistory(group, reload)),
-        link(`../drive/#trash/${group.Name}`, 'Trash and rewind'), link('#storage', 'Where files are stored')))),
+      el('div', { class: 'card stack' }, usage(group),
+        el('div', { class: 'actions' }, button('Keep versions for…', () => editHistory(group, reload)),
+          link(`../drive/#trash/${group.Name}`, 'Trash and rewind'), link('#storage', 'Where files are stored')))),
   ];
 }
 
@@ -65,25 +81,36 @@ function controls(group, { Name, DisplayName, Role }, session, reload) {
     const save = () => send('PUT', url, { Role: role });
     const links = role === 'viewer' ? await linksAtStake() : [];
     if (links.length > 0) {
-      return confirmHandOver({ title: `Make ${DisplayName} a viewer?`, label: 'Change role', links,
-        text: 'Viewers cannot share, so their links stop.' }, save).then(reload);
+      return confirmHandOver({
+        title: `Make ${DisplayName} a viewer?`,
+        label: 'Change role',
+        links,
+        text: 'Viewers cannot share, so their links stop.',
+      }, save).then(reload);
     }
     await save();
     document.getElementById('spoken').textContent = `${DisplayName}: ${ROLES[role][0]}`;
     return isSelf && reload();
   };
-  const remove = async () => confirmHandOver({ title: `Remove ${DisplayName}?`, label: 'Remove', kind: 'danger',
-    links: await linksAtStake(),
-    text: `${DisplayName} loses access to the group’s files. The files stay. If the group follows your company’s `
-      + 'directory, have them removed there too, or they come back.' }, () => send('DELETE', url).then(reload));
+  const remove = async () =>
+    confirmHandOver({
+      title: `Remove ${DisplayName}?`,
+      label: 'Remove',
+      kind: 'danger',
+      links: await linksAtStake(),
+      text: `${DisplayName} loses access to the group’s files. The files stay. If the group follows your company’s `
+        + 'directory, have them removed there too, or they come back.',
+    }, () => send('DELETE', url).then(reload));
   const explain = ({ message }) => {
     const dialog = openDialog('Nothing is changed');
     dialog.show(el('p', {}, sentence(message)), el('div', { class: 'buttons' }, button('OK', dialog.close)));
     dialog.closed.then(reload);
   };
   const change = ({ target }) => setRole(target.value).catch(explain);
-  return [roleSelect(Role, { 'aria-label': `Role: ${DisplayName}`, change }),
-    button('Remove', () => remove().catch(explain), '', DisplayName)];
+  return [
+    roleSelect(Role, { 'aria-label': `Role: ${DisplayName}`, change }),
+    button('Remove', () => remove().catch(explain), '', DisplayName),
+  ];
 }
 
 function addMember(group, members, reload) {
@@ -99,15 +126,19 @@ function addMember(group, members, reload) {
         .map((one) => el('option', { value: one.Name }, one.DisplayName)));
     }, DEBOUNCE_MS);
   };
-  dialog.show(form([
-    field('Person', { name: 'person', required: true, list: 'people', ...VERBATIM, input: suggest, focus: suggest }),
-    names,
-    el('fieldset', {}, el('legend', {}, 'Role'), Object.entries(ROLES).map(([value, [title, allows]]) =>
-      option(title, { type: 'radio', name: 'role', value, checked: value === 'editor' }, allows))),
-  ], [button('Cancel', dialog.close), submit('Add')], async ({ person, role }) => {
-    await send('PUT', membersUrl(group, person.trim()), { Role: role })
-      .catch(withMessages({ 404: 'There is no such person. Choose one from the list.' }));
-    dialog.close();
-    await reload();
-  }));
+  dialog.show(
+    form([
+      field('Person', { name: 'person', required: true, list: 'people', ...VERBATIM, input: suggest, focus: suggest }),
+      names,
+      el('fieldset', {}, el('legend', {}, 'Role'),
+        Object.entries(ROLES).map(([value, [title, allows]]) =>
+          option(title, { type: 'radio', name: 'role', value, checked: value === 'editor' }, allows)
+        )),
+    ], [button('Cancel', dialog.close), submit('Add')], async ({ person, role }) => {
+      await send('PUT', membersUrl(group, person.trim()), { Role: role })
+        .catch(withMessages({ 404: 'There is no such person. Choose one from the list.' }));
+      dialog.close();
+      await reload();
+    }),
+  );
 }

@@ -13,14 +13,19 @@ const ACCESS = {
 /** Returns the fields `space`, `folder` and `access`. An access key, which `isForS3`, always has one space. */
 export async function limitFields(account, isForS3) {
   const [{ Spaces: all }, { Spaces: encrypted }] = await Promise.all(
-    ['account', 'encryption'].map((route) => send('GET', drive(route))));
+    ['account', 'encryption'].map((route) => send('GET', drive(route))),
+  );
   const bucketsOf = (name) => (name === account ? 'One of my buckets' : `The buckets of ${name}`);
-  const where = select('Where', 'space', [['', isForS3 ? 'All my buckets' : 'All files that I can open'],
-    ...all.map(({ Name }) => [Name, isForS3 ? bucketsOf(Name) : `Only in ${titleOf(Name, account)}`])]);
+  const where = select('Where', 'space', [
+    ['', isForS3 ? 'All my buckets' : 'All files that I can open'],
+    ...all.map(({ Name }) => [Name, isForS3 ? bucketsOf(Name) : `Only in ${titleOf(Name, account)}`]),
+  ]);
   const suggestions = el('datalist', { id: 'folder-suggestions' });
-  const folder = field(isForS3 ? 'Bucket or folder' : 'Folder (optional)',
-    { name: 'folder', list: suggestions.id, ...VERBATIM },
-    'If you rename, move or delete this folder, the program loses its access.');
+  const folder = field(isForS3 ? 'Bucket or folder' : 'Folder (optional)', {
+    name: 'folder',
+    list: suggestions.id,
+    ...VERBATIM,
+  }, 'If you rename, move or delete this folder, the program loses its access.');
   const [choice, input] = [where.querySelector('select'), folder.querySelector('input')];
   const suggest = suggester(suggestions);
   const update = () => {
@@ -35,14 +40,25 @@ export async function limitFields(account, isForS3) {
   choice.addEventListener('change', update);
   input.addEventListener('input', update);
   update();
-  return [where, folder, suggestions, el('fieldset', {}, el('legend', {}, 'What it may do'),
-    Object.entries(ACCESS).map(([value, [label, hint]]) =>
-      option(label, { type: 'radio', name: 'access', value, checked: value === 'all' }, hint)))];
+  return [
+    where,
+    folder,
+    suggestions,
+    el('fieldset', {}, el('legend', {}, 'What it may do'),
+      Object.entries(ACCESS).map(([value, [label, hint]]) =>
+        option(label, { type: 'radio', name: 'access', value, checked: value === 'all' }, hint)
+      )),
+  ];
 }
 
-/** Turns the values of `limitFields` into members of the request. */
-export const limitOf = ({ space, folder = '', access }) =>
-  ({ Access: access, ...space && { Space: space, Path: pathOf(folder) } });
+/**
+ * Turns the values of `limitFields` into members of the request.
+ * @param {Record<string, string>} values
+ */
+export const limitOf = ({ space, folder = '', access }) => ({
+  Access: access,
+  ...space && { Space: space, Path: pathOf(folder) },
+});
 
 /** Says what a credential of the list may do, and where. */
 export function describeLimit({ Access, Space, Path }, account) {

@@ -17,10 +17,16 @@ import { CREDENTIALS } from './revocation.js';
 export const NEW_PASSWORD = '#security/new-password';
 
 export async function afterNewPassword(session, reload) {
-  const [credentials, stores, factor, email] = await Promise.all([send('GET', CREDENTIALS),
-    allEntries('review', { kind: 'store' }), factorSection(reload), emailSection(session, reload)]);
-  const items = [...credentials.map(credentialItem),
-    ...stores.filter(({ Space, Details }) => Space === session.Account && Details.AllowsSignIn).map(cloudItem)];
+  const [credentials, stores, factor, email] = await Promise.all([
+    send('GET', CREDENTIALS),
+    allEntries('review', { kind: 'store' }),
+    factorSection(reload),
+    emailSection(session, reload),
+  ]);
+  const items = [
+    ...credentials.map(credentialItem),
+    ...stores.filter(({ Space, Details }) => Space === session.Account && Details.AllowsSignIn).map(cloudItem),
+  ];
   return [
     head('Your password is changed', 'Your other browsers are signed out. Your devices, keys and links keep working.',
       el('a', { class: 'button primary', href: '../drive/' }, 'Go to your files')),
@@ -28,7 +34,9 @@ export async function afterNewPassword(session, reload) {
       el('p', {}, 'Then end what you do not recognize on this page, and ',
         el('a', { href: '#review' }, 'review your links and shares'), '. Otherwise there is nothing to do.'),
       items.length > 0 ? endingForm(items, reload) : el('p', { class: 'soft' }, 'You have no devices or keys.')),
-    factor, email];
+    factor,
+    email,
+  ];
 }
 
 const credentialItem = ({ Id, Kind, Name, IsDevice, CreatedAt, UsedAt }) => ({

@@ -4,12 +4,17 @@ import { el } from '../../shared/dom.js';
 import { head } from '../../shared/parts.js';
 import { reviewPanel } from '../../shared/review.js';
 
+/** @type {import('../main.js').View} */
 export const review = {
   title: 'Review',
   icon: 'info',
   async build() {
-    return [head('Review', ['If a password, device or key was stolen, remove what the thief has made with it. ',
-      el('a', { href: '../docs/break-in.html' }, 'Read the guide')]),
-    el('section', { class: 'card' }, await reviewPanel({}))];
+    return [
+      head('Review', [
+        'If a password, device or key was stolen, remove what the thief has made with it. ',
+        el('a', { href: '../docs/break-in.html' }, 'Read the guide'),
+      ]),
+      el('section', { class: 'card' }, await reviewPanel({})),
+    ];
   },
 };

@@ -16,6 +16,7 @@ import { NEW_PASSWORD, afterNewPassword } from './new-password.js';
 
 const SESSIONS = drive('account/sessions');
 
+/** @type {import('../main.js').View} */
 export const security = {
   title: 'Security',
   icon: 'lock',
@@ -23,19 +24,29 @@ export const security = {
     if (location.hash === NEW_PASSWORD) {
       return afterNewPassword(session, reload);
     }
-    const [sessions, factor, email, signOn] =
-      await Promise.all([send('GET', SESSIONS), factorSection(reload), emailSection(session, reload), loadSignOn()]);
+    const [sessions, factor, email, signOn] = await Promise.all([
+      send('GET', SESSIONS),
+      factorSection(reload),
+      emailSection(session, reload),
+      loadSignOn(),
+    ]);
     sessions.sort((one, other) => other.IsCurrent - one.IsCurrent);
-    return [head('Security', `You sign in as ${session.Account}.`),
-      signOn.OwnProvider ? providerSection(signOn) : el('section', { class: 'part' },
+    return [
+      head('Security', `You sign in as ${session.Account}.`),
+      signOn.OwnProvider
+        ? providerSection(signOn)
+        : el('section', { class: 'part' },
+          el('div', { class: 'head' },
+            el('div', {}, el('h2', {}, 'Password'), el('p', {}, 'A new password signs you out in other browsers.')),
+            button('Change password', () => changePassword(session)))),
+      factor,
+      email,
+      el('section', { class: 'part' },
         el('div', { class: 'head' },
-          el('div', {}, el('h2', {}, 'Password'), el('p', {}, 'A new password signs you out in other browsers.')),
-          button('Change password', () => changePassword(session)))),
-      factor, email,
-      el('section', { class: 'part' }, el('div', { class: 'head' },
-        el('div', {}, el('h2', {}, 'Where you are signed in'),
-          el('p', {}, 'If you do not recognize one of these, sign it out and change your password.'))),
-      el('ul', { class: 'rows' }, sessions.map((one) => sessionRow(one, reload))))];
+          el('div', {}, el('h2', {}, 'Where you are signed in'),
+            el('p', {}, 'If you do not recognize one of these, sign it out and change your password.'))),
+        el('ul', { class: 'rows' }, sessions.map((one) => sessionRow(one, reload)))),
+    ];
   },
 };
 
@@ -59,9 +70,12 @@ function changePassword(session) {
 
 function sessionRow({ Id, Client, UserAgent, CreatedAt, UsedAt, IsCurrent }, reload) {
   const name = browserName(UserAgent ?? '');
-  const end = () => confirmAction(`Sign out ${name}?`, 'It must then sign in again.', 'Sign out',
-    () => send('DELETE', `${SESSIONS}/${Id}`).then(reload));
-  return row({ tile: iconTile('screen'), name,
-    about: `${Client} · since ${date(CreatedAt)} · last used ${date(UsedAt ?? CreatedAt)}` },
-    IsCurrent ? el('span', { class: 'badge good' }, 'This browser') : button('Sign out', end, '', name));
+  const end = () =>
+    confirmAction(`Sign out ${name}?`, 'It must then sign in again.', 'Sign out',
+      () => send('DELETE', `${SESSIONS}/${Id}`).then(reload));
+  return row({
+    tile: iconTile('screen'),
+    name,
+    about: `${Client} · since ${date(CreatedAt)} · last used ${date(UsedAt ?? CreatedAt)}`,
+  }, IsCurrent ? el('span', { class: 'badge good' }, 'This browser') : button('Sign out', end, '', name));
 }

@@ -11,28 +11,39 @@ import { sharedStores, spaceStorage } from './storage/status.js';
 
 const UPLOADS = drive('account/uploads');
 
+/** @type {import('../main.js').View} */
 export const storage = {
   title: 'Storage',
   icon: 'folder',
   async build({ session, reload }) {
     const [{ Spaces: spaces }, uploads, providers] = await Promise.all(
-      [drive('account'), UPLOADS, drive('storage/providers')].map((url) => send('GET', url)));
+      [drive('account'), UPLOADS, drive('storage/providers')].map((url) => send('GET', url)),
+    );
     const cardOf = (space) => card(space, space.Role === 'manager' || session.IsAdministrator, providers, reload);
-    const [cards, shared] = await Promise.all([Promise.all(spaces.map(cardOf)),
-      session.IsAdministrator && sharedStores(providers)]);
-    return [head('Storage', 'Earlier versions and files in the trash do not count against your limit.'),
-      el('div', { class: 'stack' }, cards), uploads.length > 0 && unfinished(uploads, reload), shared];
+    const [cards, shared] = await Promise.all([
+      Promise.all(spaces.map(cardOf)),
+      session.IsAdministrator && sharedStores(providers),
+    ]);
+    return [
+      head('Storage', 'Earlier versions and files in the trash do not count against your limit.'),
+      el('div', { class: 'stack' }, cards),
+      uploads.length > 0 && unfinished(uploads, reload),
+      shared,
+    ];
   },
 };
 
 async function card(space, isManaged, providers, reload) {
   return el('section', { class: 'card space' },
     el('div', {}, el('h2', {}, titleOf(space)), space.IsGroup && el('span', { class: 'badge' }, 'Group'),
-      el('a', { class: 'button', href: `../drive/#files/${space.Name}/`,
-        'aria-label': `Open: ${titleOf(space)}` }, 'Open')),
-    usage(space, isManaged && [button('Keep versions for…', () => editHistory(space, reload), '', titleOf(space)),
-      button('Search in contents…', () => editSearch(space), '', titleOf(space))]),
-    isManaged && await spaceStorage(space.Name, titleOf(space), providers));
+      el('a', { class: 'button', href: `../drive/#files/${space.Name}/`, 'aria-label': `Open: ${titleOf(space)}` },
+        'Open')),
+    usage(space,
+      isManaged
+        && [
+          button('Keep versions for…', () => editHistory(space, reload), '', titleOf(space)),
+          button('Search in contents…', () => editSearch(space), '', titleOf(space)),
+        ]), isManaged && await spaceStorage(space.Name, titleOf(space), providers));
 }
 
 /** The dialog for how long a space keeps versions and its trash. */
@@ -40,44 +51,61 @@ export async function editHistory(space, reload) {
   const url = drive(`account/spaces/${space.Name}`);
   const settings = await send('GET', url);
   const dialog = openDialog('Versions and trash');
-  dialog.show(form([
-    field('Days to keep', { name: 'days', type: 'number', required: true, min: 1, max: 365,
-      value: settings.HistoryDays }, 'If you lower this, older versions are deleted at once. You cannot undo that.'),
-    option('Also for S3 programs', { type: 'checkbox', name: 's3', checked: settings.KeepsS3History },
-      'Otherwise, what they overwrite or delete in a bucket that they created is gone at once.'),
-  ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
-    await send('PUT', url, { HistoryDays: Number(values.days), KeepsS3History: 's3' in values });
-    dialog.close();
-    await reload();
-  }));
+  dialog.show(
+    form([
+      field('Days to keep', {
+        name: 'days',
+        type: 'number',
+        required: true,
+        min: 1,
+        max: 365,
+        value: settings.HistoryDays,
+      }, 'If you lower this, older versions are deleted at once. You cannot undo that.'),
+      option('Also for S3 programs', { type: 'checkbox', name: 's3', checked: settings.KeepsS3History },
+        'Otherwise, what they overwrite or delete in a bucket that they created is gone at once.'),
+    ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
+      await send('PUT', url, { HistoryDays: Number(values.days), KeepsS3History: 's3' in values });
+      dialog.close();
+      await reload();
+    }),
+  );
 }
 
 async function editSearch(space) {
   const url = drive(`account/spaces/${space.Name}`);
   const { SearchInContents } = await send('GET', url);
   const dialog = openDialog('Search in contents');
-  dialog.show(form([
-    option('Find these files by the words in them', { type: 'checkbox', name: 'contents', checked: SearchInContents },
-      'The server then keeps their words in plain text. If you turn this off, it deletes them, and finds only names.'),
-    el('p', { class: 'soft' },
-      'This applies only if an administrator has turned on search in contents, and never to an encrypted space.'),
-  ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
-    await send('PUT', url, { SearchInContents: 'contents' in values });
-    dialog.close();
-  }));
+  dialog.show(
+    form([
+      option('Find these files by the words in them', {
+        type: 'checkbox',
+        name: 'contents',
+        checked: SearchInContents,
+      },
+        'The server then keeps their words in plain text. If you turn this off, it deletes them, '
+          + 'and finds only names.'),
+      el('p', { class: 'soft' },
+        'This applies only if an administrator has turned on search in contents, and never to an encrypted space.'),
+    ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
+      await send('PUT', url, { SearchInContents: 'contents' in values });
+      dialog.close();
+    }),
+  );
 }
 
 function unfinished(uploads, reload) {
-  return el('section', { class: 'part' }, el('div', { class: 'head' },
-    el('div', {}, el('h2', {}, 'Unfinished uploads'),
-      el('p', {}, 'A sync app or an S3 program started these. Each is deleted after a day without progress.'))),
-  el('ul', { class: 'rows' }, uploads.map((upload) => uploadRow(upload, reload))));
+  return el('section', { class: 'part' },
+    el('div', { class: 'head' },
+      el('div', {}, el('h2', {}, 'Unfinished uploads'),
+        el('p', {}, 'A sync app or an S3 program started these. Each is deleted after a day without progress.'))),
+    el('ul', { class: 'rows' }, uploads.map((upload) => uploadRow(upload, reload))));
 }
 
 function uploadRow({ Id, Space, Path, Size, CreatedAt }, reload) {
-  const discard = () => confirmAction('Discard this upload?',
-    `This frees ${bytes(Size)}. If a program is still sending ${Path}, it has to start again.`, 'Discard upload',
-    () => send('DELETE', `${UPLOADS}/${Id}`).then(reload));
+  const discard = () =>
+    confirmAction('Discard this upload?',
+      `This frees ${bytes(Size)}. If a program is still sending ${Path}, it has to start again.`, 'Discard upload',
+      () => send('DELETE', `${UPLOADS}/${Id}`).then(reload));
   const about = `in ${Space} · ${bytes(Size)} so far · started ${date(CreatedAt)}`;
   return row({ tile: iconTile('upload'), name: Path, about }, button('Discard', discard, '', Path));
 }

@@ -55,26 +55,33 @@ function planCard(plan, edit, backUp) {
   const progress = Running?.TotalBytes
     ? meter(Running.Bytes, Running.TotalBytes, `Backing up: ${bytes(Running.Bytes)} of ${bytes(Running.TotalBytes)}`)
     : el('p', { role: 'status' }, Running ? 'Backing up the names…' : 'A backup is waiting for its server…');
-  return card(plan.Reason, el('div', { class: 'stack' },
-    !plan.IsOk && el('p', { class: 'warn', 'data-key': 'advice' }, withCommands(sentence(plan.Advice))),
-    (LastGood || Target) && facts([
-      ['Last good backup', LastGood && `${at(LastGood.Time)}, point ${LastGood.Point} in ${LastGood.Location}`],
-      ['Place', Target && targetName(Target)],
-      ['Schedule', isScheduled ? `Every day at ${plan.Time} (${plan.Zone})` : 'Off'],
-      ['Kept', isScheduled ? `${plan.Daily} daily, ${plan.Weekly} weekly, ${plan.Monthly} monthly` : null],
-      ['Sample read back', plan.SampledAt && at(plan.SampledAt)]]),
-    plan.IsWanted && progress,
-    el('div', { class: 'row', 'data-key': `actions ${plan.Maker} ${plan.IsWanted}` },
-      button(isNew ? 'Set up backups' : 'Change', edit, isNew ? 'primary' : ''),
-      isScheduled && !plan.IsWanted && button('Back up now', backUp, 'primary'))));
+  return card(plan.Reason,
+    el('div', { class: 'stack' },
+      !plan.IsOk && el('p', { class: 'warn', 'data-key': 'advice' }, withCommands(sentence(plan.Advice))),
+      (LastGood || Target) && facts([
+        ['Last good backup', LastGood && `${at(LastGood.Time)}, point ${LastGood.Point} in ${LastGood.Location}`],
+        ['Place', Target && targetName(Target)],
+        ['Schedule', isScheduled ? `Every day at ${plan.Time} (${plan.Zone})` : 'Off'],
+        ['Kept', isScheduled ? `${plan.Daily} daily, ${plan.Weekly} weekly, ${plan.Monthly} monthly` : null],
+        ['Sample read back', plan.SampledAt && at(plan.SampledAt)],
+      ]), plan.IsWanted && progress,
+      el('div', { class: 'row', 'data-key': `actions ${plan.Maker} ${plan.IsWanted}` },
+        button(isNew ? 'Set up backups' : 'Change', edit, isNew ? 'primary' : ''),
+        isScheduled && !plan.IsWanted && button('Back up now', backUp, 'primary'))));
 }
 
-const pointsTable = ({ Points }) => table('Restore points', [
-  { title: 'Point', cell: ({ Point }) => String(Point) },
-  { title: 'Time', cell: ({ Time }) => at(Time) },
-  { title: 'Size', kind: 'number spread', cell: ({ Bytes }) => bytes(Bytes) },
-  { title: 'Missing', has: ({ Missing }) => Missing > 0, cell: ({ Missing }) => plural(Missing, 'file', 'files') },
-  { title: 'Actions', spoken: true, kind: 'actions', cell: ({ Point, HasFiles }) => (HasFiles
-    ? el('a', { href: `#backups/${Point}/`, 'aria-label': `Browse restore point ${Point}` }, 'Browse')
-    : el('span', {}, 'Needs ', el('code', {}, 'apidrive export'))) },
-], Points, 'There is no restore point yet.');
+const pointsTable = ({ Points }) =>
+  table('Restore points', [
+    { title: 'Point', cell: ({ Point }) => String(Point) },
+    { title: 'Time', cell: ({ Time }) => at(Time) },
+    { title: 'Size', kind: 'number spread', cell: ({ Bytes }) => bytes(Bytes) },
+    { title: 'Missing', has: ({ Missing }) => Missing > 0, cell: ({ Missing }) => plural(Missing, 'file', 'files') },
+    {
+      title: 'Actions',
+      spoken: true,
+      kind: 'actions',
+      cell: ({ Point, HasFiles }) => (HasFiles
+        ? el('a', { href: `#backups/${Point}/`, 'aria-label': `Browse restore point ${Point}` }, 'Browse')
+        : el('span', {}, 'Needs ', el('code', {}, 'apidrive export'))),
+    },
+  ], Points, 'There is no restore point yet.');

@@ -11,7 +11,9 @@ import { showHifadhi } from './hifadhi.js';
 const ROWS = 50;
 const UNNAMED = /^(sos|dtfc)\//; // the files of these spaces are read by their root, not by their path
 const PURPOSES = {
-  public: 'Files outside accounts', sos: 'Files of SOS clients', dtfc: 'Files of dtfc clients',
+  public: 'Files outside accounts',
+  sos: 'Files of SOS clients',
+  dtfc: 'Files of dtfc clients',
   hifadhi: 'Files of Hifadhi clients',
 };
 
@@ -30,11 +32,15 @@ export const files = {
 
 /** Asks, then frees the space of deleted files before the restore window ends. */
 export async function freeDeleted({ notify }) {
-  if (await confirmByTyping({
-    title: 'Free the space of deleted files now?', button: 'Free space', word: 'free',
-    text: 'If you restore the database from a recent backup, files that were deleted since then '
-      + 'cannot be opened any more.',
-  })) {
+  if (
+    await confirmByTyping({
+      title: 'Free the space of deleted files now?',
+      button: 'Free space',
+      word: 'free',
+      text: 'If you restore the database from a recent backup, files that were deleted since then '
+        + 'cannot be opened any more.',
+    })
+  ) {
     await api.post('network/release');
     notify('The space of deleted files is being freed.');
   }
@@ -54,8 +60,10 @@ function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
   const isOptional = (name) => UNNAMED.test(`${name}/`) || (isDrivePrivate && Object.hasOwn(PURPOSES, name));
   const isShown = (name, space) => !isOptional(name) || space?.Files > 0 || space?.InTrash > 0;
   const draw = (usage) => box.replaceChildren(table('Spaces', [
-    { title: 'Space',
-      cell: (name) => nameCell(folderTile(), el('a', { href: link(`${name}/`) }, name), PURPOSES[name]) },
+    {
+      title: 'Space',
+      cell: (name) => nameCell(folderTile(), el('a', { href: link(`${name}/`) }, name), PURPOSES[name]),
+    },
     { title: 'Files', kind: 'number', ...figures(usage, 'Files', count) },
     { title: 'Size', kind: 'number', ...figures(usage, 'Bytes', bytes) },
     { title: 'In the trash', kind: 'number spread', ...figures(usage, 'InTrash', count) },
@@ -63,11 +71,12 @@ function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
   const uploads = el('div');
   draw(null);
   view.replaceChildren(el('div', { class: 'head' }, el('h1', {}, 'Files'), sum), box, uploads,
-    card('Deleted files', el('div', { class: 'aside' },
-      el('p', {},
-        'Their space is freed after a few days. Until then, a restored backup of the database has all its files.'),
-      el('button', { class: 'quiet', type: 'button', click: () => attempt(() => freeDeleted({ notify })) },
-        'Free it now'))));
+    card('Deleted files',
+      el('div', { class: 'aside' },
+        el('p', {},
+          'Their space is freed after a few days. Until then, a restored backup of the database has all its files.'),
+        el('button', { class: 'quiet', type: 'button', click: () => attempt(() => freeDeleted({ notify })) },
+          'Free it now'))));
   attempt(async () => {
     const [usage, { Uploads }] = await Promise.all([api.get('spaces'), api.get('storage')]);
     const total = (member) => usage.reduce((all, space) => all + space[member], 0);
@@ -77,10 +86,11 @@ function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
   });
 }
 
-const uploadsCard = (uploads) => card(`${plural(uploads, 'upload', 'uploads')} outside folders`,
-  el('p', { class: 'soft' }, 'The public upload page and programs can store a file that has only a link. ',
-    'To delete or block one, look it up under ', el('a', { href: '#diagnostics/objects' }, 'Diagnostics › Objects'),
-    '.'));
+const uploadsCard = (uploads) =>
+  card(`${plural(uploads, 'upload', 'uploads')} outside folders`,
+    el('p', { class: 'soft' }, 'The public upload page and programs can store a file that has only a link. ',
+      'To delete or block one, look it up under ', el('a', { href: '#diagnostics/objects' }, 'Diagnostics › Objects'),
+      '.'));
 
 /** A folder; `place` is the space and the path below it, with a slash at the end. */
 async function showFolder(view, place, attempt, notify) {
@@ -88,7 +98,7 @@ async function showFolder(view, place, attempt, notify) {
   const parent = place.slice(space.length + 1);
   const address = (path) => `files/${encodeURIComponent(space)}?path=${encodeURIComponent(path)}`;
   const box = card('');
-  let pages = [''];
+  const pages = [''];
 
   const load = async () => {
     const found = await api.get(`${address(parent)}&limit=${ROWS}&after=${encodeURIComponent(pages.at(-1))}`);
@@ -105,27 +115,56 @@ async function showFolder(view, place, attempt, notify) {
       { title: 'Name', kind: 'name', cell: (entry) => entryName(place, entry) },
       { title: 'Size', kind: 'number spread', has: ({ Kind }) => Kind === 'file', cell: ({ Size }) => bytes(Size) },
       { title: 'Changed', kind: 'nowrap spread', cell: (entry) => date(entry.ModifiedAt) },
-      { title: 'Actions', spoken: true, kind: 'actions', cell: (entry) => [
-        entry.Root
-          ? el('a', { class: 'spread', href: `#diagnostics/objects/${entry.Root}`,
-            'aria-label': `Copies of ${entry.Name}` }, 'Copies') : null,
-        el('button', { class: 'small quiet danger', type: 'button', 'aria-label': `Delete ${entry.Name}`,
-          click: () => drop(entry) }, 'Delete')]
-        .filter((part) => part) },
+      {
+        title: 'Actions',
+        spoken: true,
+        kind: 'actions',
+        cell: (entry) =>
+          [
+            entry.Root
+              ? el('a', {
+                class: 'spread',
+                href: `#diagnostics/objects/${entry.Root}`,
+                'aria-label': `Copies of ${entry.Name}`,
+              }, 'Copies')
+              : null,
+            el('button', {
+              class: 'small quiet danger',
+              type: 'button',
+              'aria-label': `Delete ${entry.Name}`,
+              click: () => drop(entry),
+            }, 'Delete'),
+          ]
+            .filter((part) => part),
+      },
     ], found.Entries, 'This folder is empty.'),
-    pages.length === 1 && found.Next === null ? '' : el('div', { class: 'row end' },
-      el('button', { class: 'quiet', type: 'button', disabled: pages.length === 1,
-        click: turnPage(() => pages.pop()) }, 'Previous'),
-      el('button', { class: 'quiet', type: 'button', disabled: found.Next === null,
-        click: turnPage(() => pages.push(found.Next)) }, 'Next')));
+      pages.length === 1 && found.Next === null
+        ? ''
+        : el('div', { class: 'row end' },
+          el('button', {
+            class: 'quiet',
+            type: 'button',
+            disabled: pages.length === 1,
+            click: turnPage(() => pages.pop()),
+          }, 'Previous'),
+          el('button', {
+            class: 'quiet',
+            type: 'button',
+            disabled: found.Next === null,
+            click: turnPage(() => pages.push(found.Next)),
+          }, 'Next')));
   };
   const drop = async (entry) => {
     const isFolder = entry.Kind === 'folder';
-    if (await confirmByTyping({
-      title: `Delete “${entry.Name}”?`, button: 'Delete', word: 'delete',
-      text: (isFolder ? 'The folder is deleted with everything in it' : 'The file is deleted with all its versions')
-        + ', for everyone. It does not go to the trash.',
-    })) {
+    if (
+      await confirmByTyping({
+        title: `Delete “${entry.Name}”?`,
+        button: 'Delete',
+        word: 'delete',
+        text: (isFolder ? 'The folder is deleted with everything in it' : 'The file is deleted with all its versions')
+          + ', for everyone. It does not go to the trash.',
+      })
+    ) {
       await attempt(async () => {
         await api.remove(address(parent + entry.Name + (isFolder ? '/' : '')));
         await load();
@@ -134,10 +173,13 @@ async function showFolder(view, place, attempt, notify) {
     }
   };
   const canBrowse = !UNNAMED.test(place) && await api.ownAccount() !== null;
-  view.replaceChildren(el('div', { class: 'head' }, crumbs(place),
-    canBrowse && el('div', { class: 'row' },
-      el('a', { class: 'button', href: `../drive/#trash/${space}` }, 'Open trash'),
-      el('a', { class: 'button primary', href: `../drive/${link(place)}` }, 'Open in the drive'))), box);
+  view.replaceChildren(
+    el('div', { class: 'head' }, crumbs(place),
+      canBrowse
+        && el('div', { class: 'row' }, el('a', { class: 'button', href: `../drive/#trash/${space}` }, 'Open trash'),
+          el('a', { class: 'button primary', href: `../drive/${link(place)}` }, 'Open in the drive'))),
+    box,
+  );
   await load();
   if (place === 'hifadhi/') {
     await showHifadhi(view, attempt, notify);
@@ -149,8 +191,9 @@ function crumbs(place) {
   const names = place.split('/').slice(0, -1);
   const parent = names.slice(0, -1)
     .map((name, i) => el('li', {}, el('a', { href: link(`${names.slice(0, i + 1).join('/')}/`) }, name)));
-  return el('nav', { class: 'crumbs', 'aria-label': 'Folder' }, el('ol', {},
-    el('li', {}, el('a', { href: '#files' }, 'Files')), ...parent, el('li', {}, el('h1', {}, names.at(-1)))));
+  return el('nav', { class: 'crumbs', 'aria-label': 'Folder' },
+    el('ol', {}, el('li', {}, el('a', { href: '#files' }, 'Files')), ...parent,
+      el('li', {}, el('h1', {}, names.at(-1)))));
 }
 
 function entryName(place, entry) {
@@ -158,8 +201,7 @@ function entryName(place, entry) {
     return nameCell(folderTile(), el('a', { href: link(`${place}${entry.Name}/`) }, entry.Name));
   }
   const path = UNNAMED.test(place) ? `object/${entry.Root}` : `files/${encodePath(place + entry.Name)}`;
-  return nameCell(fileTile(entry.Name),
-    el('a', { href: `../api/drive/${path}` }, entry.Name),
+  return nameCell(fileTile(entry.Name), el('a', { href: `../api/drive/${path}` }, entry.Name),
     `${bytes(entry.Size)}, ${date(entry.ModifiedAt)}`, 'folded');
 }
 

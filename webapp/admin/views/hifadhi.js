@@ -17,17 +17,32 @@ export async function showHifadhi(view, attempt, notify) {
     const shard = await api.get('hifadhi');
     instances.replaceChildren(tableCard('Other instances', [
       { title: 'Name', kind: 'name', cell: (one) => nameCell(null, one.Name, one.Address) },
-      { title: 'State',
-        cell: ({ IsHealthy }) => el('span', { class: IsHealthy ? 'pill' : 'pill bad' }, IsHealthy ? 'up' : 'away') },
+      {
+        title: 'State',
+        cell: ({ IsHealthy }) => el('span', { class: IsHealthy ? 'pill' : 'pill bad' }, IsHealthy ? 'up' : 'away'),
+      },
     ], shard.Instances));
     shares.replaceChildren(tableCard('Newest signatures and grants', [
-      { title: 'File', kind: 'name', cell: (one) => nameCell(fileTile(one.File), one.File, [
-        one.Address ? `Grant for ${one.Address}, ` : 'Signature, ',
-        el('span', { title: at(one.EndsAt) }, `ends ${ago(one.EndsAt)}`)]) },
-      { title: 'Actions', spoken: true, kind: 'actions', cell: (one) => el('button', {
-        class: 'small quiet danger', type: 'button', 'aria-label': `Revoke access to ${one.File}`,
-        click: () => revoke(one),
-      }, 'Revoke') },
+      {
+        title: 'File',
+        kind: 'name',
+        cell: (one) => nameCell(fileTile(one.File), one.File, [
+          one.Address ? `Grant for ${one.Address}, ` : 'Signature, ',
+          el('span', { title: at(one.EndsAt) }, `ends ${ago(one.EndsAt)}`),
+        ]),
+      },
+      {
+        title: 'Actions',
+        spoken: true,
+        kind: 'actions',
+        cell: (one) =>
+          el('button', {
+            class: 'small quiet danger',
+            type: 'button',
+            'aria-label': `Revoke access to ${one.File}`,
+            click: () => revoke(one),
+          }, 'Revoke'),
+      },
     ], shard.Shares));
   };
   view.append(instances, shares);

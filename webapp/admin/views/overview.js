@@ -36,11 +36,14 @@ const SOURCES = {
   backup: { interval: SELDOM, read: () => api.get('backup-plan') },
 };
 
+/** @typedef {Record<string, any>} Answers The latest answer of each source, unless it failed. */
+
 export const overview = {
   title: 'Overview',
   icon: 'overview',
   async show(view, tools) {
-    const known = {}; // the latest answer of each source, unless it failed
+    /** @type {Answers} */
+    const known = {};
     const failures = new Map();
     const names = Object.keys(SOURCES);
     const load = async (name) => {
@@ -61,20 +64,24 @@ export const overview = {
       const failure = failures.get('health');
       const checks = (known.health?.Checks ?? [])
         .filter(({ Name }) => Name !== 'directory' || !isStorageServer(known.directory)); // the first lines say that
-      const problems = [...(failure ? [unchecked(failure, tools)] : problemsOf(checks, known, tools)),
-        ...tasksOf(known, tools)];
+      const problems = [
+        ...(failure ? [unchecked(failure, tools)] : problemsOf(checks, known, tools)),
+        ...tasksOf(known, tools),
+      ];
       morphChildren(view, [
         stateLine(known, failure),
         known.directory ? safetyLines(known) : null,
-        problems.length === 0 ? null
+        problems.length === 0
+          ? null
           : el('ul', { class: 'problems', 'data-key': 'problems', 'aria-label': 'Needs attention' },
             problems.map((problem) => problemItem(problem, tools))),
         known.masterKey ? masterKeyCard(known.masterKey, tools) : null,
         known.backup ? backupLine(known.backup) : null,
         known.servers ? serversCard(known.servers, known.directory, tools) : null,
-        el('div', { class: 'grid wide', 'data-key': 'more' },
-          known.spaces && spacesCard(known.spaces, known.storage), known.changes && activityCard(known.changes)),
-        known.health ? checksCard(known.health.Checks) : null]);
+        el('div', { class: 'grid wide', 'data-key': 'more' }, known.spaces && spacesCard(known.spaces, known.storage),
+          known.changes && activityCard(known.changes)),
+        known.health ? checksCard(known.health.Checks) : null,
+      ]);
     };
     const loads = Object.fromEntries(names.map((name) => [name, load(name)]));
     const patience = new Promise((resolve) => {
@@ -97,16 +104,20 @@ const inTime = (request) => new Promise((resolve, reject) => {
   request.then(resolve, reject);
 });
 
-/** Used space, files, copies and state. */
+/**
+ * Used space, files, copies and state.
+ * @param {Answers} known
+ * @param {Error | null} failure
+ */
 function stateLine({ health, storage, spaces, repair, directory }, failure) {
   const safety = directory?.Safety;
-  const files = storage && spaces && spaces.reduce((all, space) => all + space.Files, storage.Uploads ?? 0);
+  const files = storage && spaces?.reduce((all, space) => all + space.Files, storage.Uploads ?? 0);
   const parts = [
     storage && `${bytes(storage.UsedBytes)} of ${bytes(storage.TotalBytes)}`,
     files > 0 && plural(files, 'file', 'files'),
     repair && !safety?.Alone
-      && (repair.Copies.UnderReplicated || !repair.Copies.IsCounted ? 'up to ' : '')
-        + plural(repair.Copies.Wanted, 'copy', 'copies'),
+    && (repair.Copies.UnderReplicated || !repair.Copies.IsCounted ? 'up to ' : '')
+      + plural(repair.Copies.Wanted, 'copy', 'copies'),
     safety && (safety.Alone ? 'everything has one copy' : `names have ${plural(safety.Copies, 'copy', 'copies')}`),
   ];
   const [kind, state] = stateOf(health, directory, failure);
@@ -119,17 +130,25 @@ function stateOf(health, directory, failure) {
   if (!health) {
     return failure ? ['warn', 'state unknown'] : ['soft', 'checking…'];
   }
-  return isStorageServer(directory) && health.Result === 'unknown' ? ['soft', 'storage server']
+  return isStorageServer(directory) && health.Result === 'unknown'
+    ? ['soft', 'storage server']
     : [COLOURS[health.Result], health.Headline];
 }
 
-/** How many machines may fail now, and a recent failover. During an outage, the first problem says more. */
+/**
+ * How many machines may fail now, and a recent failover. During an outage, the first problem says more.
+ * @param {Answers} known
+ */
 function safetyLines({ health, directory }) {
   const dump = directory.DumpedAt && !directory.Safety?.Alone
-    ? ` The last dump was made ${ago(directory.DumpedAt)}.` : '';
-  const text = isStorageServer(directory) ? `${directory.Reason} A full server shows the state of the drive.`
+    ? ` The last dump was made ${ago(directory.DumpedAt)}.`
+    : '';
+  const text = isStorageServer(directory)
+    ? `${directory.Reason} A full server shows the state of the drive.`
     : directory.State === 'up' && health && health.Summary + dump;
   const failover = recentFailover(directory);
-  return text ? el('div', { class: 'names', 'data-key': 'names' }, el('p', {}, withCommands(text)),
-    failover && el('p', {}, failover, ' ', el('a', { href: '#servers' }, 'All failovers'))) : null;
+  return text
+    ? el('div', { class: 'names', 'data-key': 'names' }, el('p', {}, withCommands(text)),
+      failover && el('p', {}, failover, ' ', el('a', { href: '#servers' }, 'All failovers')))
+    : null;
 }

@@ -9,8 +9,11 @@ import { invite } from './people/invite.js';
 import { inviteMany } from './people/invite-many.js';
 
 const FILTER_THRESHOLD = 10; // accounts and groups; a shorter list has no search field
-const USED = { title: 'Used', kind: 'number spread',
-  cell: ({ Used, Quota }) => (Quota === null ? bytes(Used) : `${bytes(Used)} of ${bytes(Quota)}`) };
+const USED = {
+  title: 'Used',
+  kind: 'number spread',
+  cell: ({ Used, Quota }) => (Quota === null ? bytes(Used) : `${bytes(Used)} of ${bytes(Quota)}`),
+};
 
 export const people = {
   title: 'People',
@@ -22,10 +25,18 @@ export const people = {
     const groups = all.filter((one) => one.IsGroup);
     const groupsOf = (account) => groups.filter((group) => group.Members.includes(account.Name));
     const titlesOf = (names) => accounts.filter(({ Name }) => names.includes(Name)).map(titleOf).join(', ');
-    const actions = { title: 'Actions', spoken: true, kind: 'actions', cell: (one) => el('button', {
-      class: 'small quiet', type: 'button', 'aria-label': `Edit ${one.Name}`,
-      click: () => tools.attempt(() => edit(one, accounts, tools)),
-    }, 'Edit') };
+    const actions = {
+      title: 'Actions',
+      spoken: true,
+      kind: 'actions',
+      cell: (one) =>
+        el('button', {
+          class: 'small quiet',
+          type: 'button',
+          'aria-label': `Edit ${one.Name}`,
+          click: () => tools.attempt(() => edit(one, accounts, tools)),
+        }, 'Edit'),
+    };
     const lists = el('div', { class: 'wide-names' });
     const draw = (text) => {
       const matches = (one) => `${one.Name} ${titleOf(one)}`.toLowerCase().includes(text);
@@ -35,11 +46,15 @@ export const people = {
           { title: 'State', kind: 'spread', cell: state },
           { title: 'Groups', kind: 'spread', cell: (account) => groupsOf(account).map(titleOf).join(', ') },
           USED,
-          { title: 'Last sign-in', kind: 'nowrap spread',
-            cell: ({ SignedInAt }) => (SignedInAt ? date(SignedInAt) : 'Never') },
+          {
+            title: 'Last sign-in',
+            kind: 'nowrap spread',
+            cell: ({ SignedInAt }) => (SignedInAt ? date(SignedInAt) : 'Never'),
+          },
           { title: 'Second factor', kind: 'spread', cell: (account) => secondFactor(account, oidc) },
           actions,
-        ], accounts.filter(matches), text ? 'No account has this name.'
+        ], accounts.filter(matches), text
+          ? 'No account has this name.'
           : 'There is no account yet. Invite a person: you get a link to send to them.')),
         card('Groups', table('Groups', [
           { title: 'Name', cell: nameCell },
@@ -47,21 +62,27 @@ export const people = {
           { title: 'Members', kind: 'spread', cell: (group) => titlesOf(group.Members) || 'None yet' },
           USED,
           actions,
-        ], groups.filter(matches), text ? 'No group has this name.'
-          : 'There is no group yet. A group has files that all its members can use.')));
+        ], groups.filter(matches), text
+          ? 'No group has this name.'
+          : 'There is no group yet. A group has files that all its members can use.')),
+      );
     };
     draw('');
     view.replaceChildren(
-      el('div', { class: 'head' }, el('h1', {}, 'People'), el('div', { class: 'row' },
-        el('button', { class: 'quiet', type: 'button', click: () => createGroup(accounts, tools) }, 'New group'),
-        el('button', { class: 'quiet', type: 'button', click: () => tools.attempt(() => inviteMany(tools)) },
-          'Invite several'),
-        el('button', { type: 'button', click: () => tools.attempt(() => invite(tools)) }, 'Invite a person'))),
+      el('div', { class: 'head' }, el('h1', {}, 'People'),
+        el('div', { class: 'row' },
+          el('button', { class: 'quiet', type: 'button', click: () => createGroup(accounts, tools) }, 'New group'),
+          el('button', { class: 'quiet', type: 'button', click: () => tools.attempt(() => inviteMany(tools)) },
+            'Invite several'),
+          el('button', { type: 'button', click: () => tools.attempt(() => invite(tools)) }, 'Invite a person'))),
       all.length < FILTER_THRESHOLD ? '' : card('', el('input', {
-        type: 'search', placeholder: 'Search by name', 'aria-label': 'Search by name',
+        type: 'search',
+        placeholder: 'Search by name',
+        'aria-label': 'Search by name',
         input: ({ target }) => draw(target.value.trim().toLowerCase()),
       })),
-      lists);
+      lists,
+    );
   },
 };
 
@@ -85,6 +106,9 @@ function state({ IsAdministrator, IsDisabled, LockedAt, IsPaused, HasPassword, P
     return LockedAt ? pill('bad', 'Locked') : pill('warm', 'Disabled');
   }
   const active = IsPaused ? pill('warm', 'Paused') : pill('', 'Active');
-  return [HasPassword || Provider ? active : pill('faint', 'Invited'), ' ',
-    IsAdministrator && pill('', 'Administrator')];
+  return [
+    HasPassword || Provider ? active : pill('faint', 'Invited'),
+    ' ',
+    IsAdministrator && pill('', 'Administrator'),
+  ];
 }

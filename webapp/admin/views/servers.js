@@ -26,8 +26,15 @@ export const servers = {
     const node = await api.get('node');
     const table = new ServerTable(() => attempt(refresh));
     const { status, onEnd } = pollStatus(attempt);
-    const box = { copies: el('div'), silent: el('div'), count: el('h2'), servers: el('div'), directory: el('div'),
-      state: el('div'), slots: el('div') };
+    const box = {
+      copies: el('div'),
+      silent: el('div'),
+      count: el('h2'),
+      servers: el('div'),
+      directory: el('div'),
+      state: el('div'),
+      slots: el('div'),
+    };
     let known = new Map(); // servers by their id
     let list = { servers: [], next: null };
     let risk = { Servers: [] };
@@ -36,13 +43,15 @@ export const servers = {
     /** Reloads the values that change every second. */
     const refresh = async () => {
       const [here, repair, directory] = await Promise.all(
-        [api.get('network'), api.get('network/repair'), api.get('directory'), table.load()])
+        [api.get('network'), api.get('network/repair'), api.get('directory'), table.load()],
+      )
         .catch((error) => {
           morphChildren(box.copies, [copiesUnknown(error)]);
           throw error;
         });
       table.rows.forEach((server) => known.set(server.Id, server));
-      list = table.isAll ? { servers: table.rows, next: null }
+      list = table.isAll
+        ? { servers: table.rows, next: null }
         : { ...list, servers: list.servers.map(({ Id }) => known.get(Id)) };
       morphChildren(box.copies, [copiesCard(repair.Copies, here.Members)]);
       morphChildren(box.count, [countServers(list, here)]);
@@ -54,8 +63,12 @@ export const servers = {
 
     /** Reloads the values that take the server longer to compute. */
     const refreshRisk = async () => {
-      const [all, lost, silent, here] = await Promise.all([fetchServers(), api.get('network/risk'),
-        api.get('network/unreachable-owners'), api.get('network')]);
+      const [all, lost, silent, here] = await Promise.all([
+        fetchServers(),
+        api.get('network/risk'),
+        api.get('network/unreachable-owners'),
+        api.get('network'),
+      ]);
       list = all;
       known = new Map(all.servers.map((server) => [server.Id, server]));
       risk = lost;
@@ -73,8 +86,12 @@ export const servers = {
         throw new Error(failed.map((one) => `${one.Url}: ${one.Failure}`).join(' '));
       }
       await refresh();
-      notify([`${plural(results.length - failed.length, 'server has', 'servers have')} answered.`,
-        ...failed.map((one) => `${one.Url}: ${one.Failure}`)].join(' '));
+      notify(
+        [
+          `${plural(results.length - failed.length, 'server has', 'servers have')} answered.`,
+          ...failed.map((one) => `${one.Url}: ${one.Failure}`),
+        ].join(' '),
+      );
     });
 
     onAction(view, attempt, {
@@ -91,16 +108,17 @@ export const servers = {
       el('div', { class: 'head' }, el('h1', {}, 'Servers'), status),
       box.copies,
       box.silent,
-      card('', el('div', { class: 'head' }, box.count,
-        el('button', { class: 'button', type: 'button', click: () => attempt(addServer) }, 'Add a server')),
-      table.filter, box.servers),
+      card('',
+        el('div', { class: 'head' }, box.count,
+          el('button', { class: 'button', type: 'button', click: () => attempt(addServer) }, 'Add a server')),
+        table.filter, box.servers),
       box.directory,
-      el('div', { class: 'grid wide' },
-        card('This server', box.state),
+      el('div', { class: 'grid wide' }, card('This server', box.state),
         card('Join a network',
           el('p', { class: 'hint' }, 'One reachable server is enough: it provides the list of all the others.'),
           joinForm(join))),
-      box.slots);
+      box.slots,
+    );
     await attempt(refreshRisk);
     await attempt(refresh);
     await attempt(async () => box.slots.replaceChildren(...await slotCards()));

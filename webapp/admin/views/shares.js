@@ -21,7 +21,7 @@ export const shares = {
     const load = async () => {
       const page = await api.get(next ? `shares?after=${next}` : 'shares');
       all = [...new Map([...all, ...page.Entries].map((share) => [share.Id, share])).values()]
-        .sort((one, other) => new Date(other.CreatedAt) - new Date(one.CreatedAt));
+        .sort((one, other) => new Date(other.CreatedAt).getTime() - new Date(one.CreatedAt).getTime());
       next = page.Next;
       draw();
     };
@@ -32,26 +32,42 @@ export const shares = {
     };
     const draw = () => {
       const text = search.value.trim().toLowerCase();
-      const matches = (share) => [`${share.Space}/${share.Path}`, subjectOf(share), share.CreatedBy,
-        badgeOf(share).textContent].join(' ').toLowerCase().includes(text);
+      const matches = (share) =>
+        [`${share.Space}/${share.Path}`, subjectOf(share), share.CreatedBy, badgeOf(share).textContent].join(' ')
+          .toLowerCase().includes(text);
       search.hidden = all.length === 0;
       const stopped = all.filter(isStopped).filter(matches);
-      box.replaceChildren(stopped.length < 2 ? '' : el('div', { class: 'aside stopped' },
-        el('p', {}, `${count(stopped.length)} links have stopped.`), takeOverButton(stopped, 'stopped links', reload)),
-      table('Shares', [
-        { title: 'Name', cell: nameCell },
-        { title: 'Shared with', cell: (share) =>
-          [subjectOf(share), ' ', badgeOf(share), el('p', { class: 'hint' }, termsOf(share))] },
-        { title: 'By', cell: (share) => share.CreatedBy },
-        { title: 'Created', kind: 'nowrap', cell: (share) => date(share.CreatedAt) },
-        { title: 'Actions', spoken: true, kind: 'actions', cell: (share) =>
-          [isStopped(share) && takeOverButton([share], nameOf(share), reload),
-            ...actionsOf(share, onDeleted(share))] },
-      ], all.filter(matches), all.length > 0 ? 'No share matches.'
-        : 'Nothing is shared. When people share a file or folder, it appears here.'),
-      next === null ? '' : el('div', { class: 'aside' },
-        el('p', {}, `The list and the search cover ${count(all.length)} shares so far.`),
-        el('button', { class: 'quiet', type: 'button', click: () => attempt(load) }, 'Load more')));
+      box.replaceChildren(
+        stopped.length < 2
+          ? ''
+          : el('div', { class: 'aside stopped' }, el('p', {}, `${count(stopped.length)} links have stopped.`),
+            takeOverButton(stopped, 'stopped links', reload)),
+        table('Shares', [
+          { title: 'Name', cell: nameCell },
+          {
+            title: 'Shared with',
+            cell: (share) => [subjectOf(share), ' ', badgeOf(share), el('p', { class: 'hint' }, termsOf(share))],
+          },
+          { title: 'By', cell: (share) => share.CreatedBy },
+          { title: 'Created', kind: 'nowrap', cell: (share) => date(share.CreatedAt) },
+          {
+            title: 'Actions',
+            spoken: true,
+            kind: 'actions',
+            cell: (share) => [
+              isStopped(share) && takeOverButton([share], nameOf(share), reload),
+              ...actionsOf(share, onDeleted(share)),
+            ],
+          },
+        ], all.filter(matches), all.length > 0
+          ? 'No share matches.'
+          : 'Nothing is shared. When people share a file or folder, it appears here.'),
+        next === null
+          ? ''
+          : el('div', { class: 'aside' },
+            el('p', {}, `The list and the search cover ${count(all.length)} shares so far.`),
+            el('button', { class: 'quiet', type: 'button', click: () => attempt(load) }, 'Load more')),
+      );
     };
     await load();
     view.replaceChildren(head('Shares', 'Links and other shares of all people. Ended ones are deleted after 30 days'),
@@ -62,6 +78,7 @@ export const shares = {
 function nameCell(share) {
   const place = `${share.Space}/${share.Path}`;
   const href = share.IsInTrash ? null : `#files/${encodePath(place.replace(/[^/]*$/, ''))}`;
-  return el('div', { class: 'named' }, tileOf(share), el('div', {}, el('a', { href }, nameOf(share)),
-    share.Path !== '' && el('p', { class: 'hint' }, `in ${place.replace(/\/[^/]+\/?$/, '')}`)));
+  return el('div', { class: 'named' }, tileOf(share),
+    el('div', {}, el('a', { href }, nameOf(share)),
+      share.Path !== '' && el('p', { class: 'hint' }, `in ${place.replace(/\/[^/]+\/?$/, '')}`)));
 }

@@ -19,8 +19,12 @@ const saltOf = (envelope) => envelope.subarray(1, SALT_END);
 
 export const password = (text) => async (salt) => {
   const key = await crypto.subtle.importKey('raw', utf8(text.normalize('NFC')), 'PBKDF2', false, ['deriveBits']);
-  return createSealer(await crypto.subtle.deriveBits({ name: 'PBKDF2', hash: 'SHA-256', salt, iterations: ITERATIONS },
-    key, KEY_BYTES * 8), salt, 'password');
+  return createSealer(
+    await crypto.subtle.deriveBits({ name: 'PBKDF2', hash: 'SHA-256', salt, iterations: ITERATIONS }, key,
+      KEY_BYTES * 8),
+    salt,
+    'password',
+  );
 };
 
 /** Ignores case, spaces and hyphens; null if the text is not a recovery key. */
@@ -32,16 +36,19 @@ export function recoveryKey(text) {
 export const newRecoveryKey = () => ['RK', ...groupsOf(random(RECOVERY_KEY_BYTES))].join('-').toUpperCase();
 
 /** What people compare to be sure whose public key they have. */
-export const fingerprint = async (publicKey) => groupsOf((await sha256(publicKey)).subarray(0, FINGERPRINT_BYTES))
-  .join(' ');
+export const fingerprint = async (publicKey) =>
+  groupsOf((await sha256(publicKey)).subarray(0, FINGERPRINT_BYTES))
+    .join(' ');
 
 /** The public key that made the envelope of a space key, if the envelope opens. */
 export const senderOf = (envelope) => envelope.subarray(SALT_END, SENDER_END);
 
 export async function newKeyPair() {
   const pair = await crypto.subtle.generateKey(CURVE, true, ['deriveBits']);
-  return { privateKey: fromBase64((await crypto.subtle.exportKey('jwk', pair.privateKey)).d),
-    publicKey: new Uint8Array(await crypto.subtle.exportKey('raw', pair.publicKey)) };
+  return {
+    privateKey: fromBase64((await crypto.subtle.exportKey('jwk', pair.privateKey)).d),
+    publicKey: new Uint8Array(await crypto.subtle.exportKey('raw', pair.publicKey)),
+  };
 }
 
 export async function wrapPrivateKey(own, unlockSecret, salt = random(SALT_BYTES)) {
@@ -70,9 +77,13 @@ export async function openSpaceKey(own, space, envelope) {
 }
 
 async function sharedSealer(own, otherPublicKey, salt) {
-  const privateKey = await crypto.subtle.importKey('jwk', { kty: 'EC', crv: CURVE.namedCurve,
-    d: toBase64Url(own.privateKey), x: toBase64Url(own.publicKey.subarray(1, 1 + KEY_BYTES)),
-    y: toBase64Url(own.publicKey.subarray(1 + KEY_BYTES)) }, CURVE, false, ['deriveBits']);
+  const privateKey = await crypto.subtle.importKey('jwk', {
+    kty: 'EC',
+    crv: CURVE.namedCurve,
+    d: toBase64Url(own.privateKey),
+    x: toBase64Url(own.publicKey.subarray(1, 1 + KEY_BYTES)),
+    y: toBase64Url(own.publicKey.subarray(1 + KEY_BYTES)),
+  }, CURVE, false, ['deriveBits']);
   const other = await crypto.subtle.importKey('raw', otherPublicKey, CURVE, false, []);
   return createSealer(await crypto.subtle.deriveBits({ name: 'ECDH', public: other }, privateKey, KEY_BYTES * 8), salt,
     'space key');

@@ -19,15 +19,16 @@ const segmentsOf = (size) => Math.max(1, Math.ceil(size / SEGMENT_BYTES));
 const segmentAt = (offset) => Math.floor(Math.max(0, offset - HEADER_BYTES) / SEALED_SEGMENT_BYTES);
 const bytesOf = async (blob) => new Uint8Array(await blob.arrayBuffer());
 
-export const plainSize = (storedSize) => Math.max(0,
-  storedSize - HEADER_BYTES - Math.ceil((storedSize - HEADER_BYTES) / SEALED_SEGMENT_BYTES) * OVERHEAD);
+export const plainSize = (storedSize) =>
+  Math.max(0, storedSize - HEADER_BYTES - Math.ceil((storedSize - HEADER_BYTES) / SEALED_SEGMENT_BYTES) * OVERHEAD);
 
 /**
  * Prepares a file for the path `target` in a space. The salt derives from the bytes, the time and the target of the
  * file: an interrupted upload can resume, a changed file gets a new key, and equal files look different.
  */
 export async function encryptForUpload(key, file, target, signal) {
-  const digest = file.size > MAX_HASHED_AT_ONCE ? fromHex(await fileDigest(file, signal))
+  const digest = file.size > MAX_HASHED_AT_ONCE
+    ? fromHex(await fileDigest(file, signal))
     : await sha256(await file.arrayBuffer());
   const purpose = `salt ${file.lastModified} ${toHex(await sha256(utf8(target)))}`;
   return encrypt(key, file, digest, await derive(key.secret, digest, purpose));
@@ -45,14 +46,17 @@ export async function encrypt(key, file, digest, salt) {
 
   async function sealSegments(first, end) {
     const plain = await bytesOf(file.slice(first * SEGMENT_BYTES, end * SEGMENT_BYTES));
-    return new Blob(await Promise.all(Array.from({ length: end - first }, (_, index) => sealer.seal(
-      context(first + index, first + index === count - 1),
-      plain.subarray(index * SEGMENT_BYTES, (index + 1) * SEGMENT_BYTES)))));
+    return new Blob(await Promise.all(Array.from({ length: end - first }, (_, index) =>
+      sealer.seal(
+        context(first + index, first + index === count - 1),
+        plain.subarray(index * SEGMENT_BYTES, (index + 1) * SEGMENT_BYTES),
+      ))));
   }
 
   async function slice(from = 0, to = size) {
     const first = segmentAt(from);
     const end = Math.min(count, segmentAt(to - 1) + 1);
+    /** @type {BlobPart[]} */
     const parts = first === 0 ? [header] : [];
     for (let number = first; number < end; number += SEGMENTS_AT_ONCE) {
       parts.push(await sealSegments(number, Math.min(end, number + SEGMENTS_AT_ONCE)));

@@ -15,17 +15,23 @@ const LOSS = 'No administrator can reset your encryption password. If you lose b
 const paragraph = (text) => el('p', {}, text);
 const warning = (text) => el('p', { class: 'notice' }, text);
 const cancel = (dialog) => button('Cancel', dialog.close, 'quiet');
-const passwordField = () => field('Encryption password', { name: 'encryption', type: 'password', required: true,
-  autocomplete: 'off' });
+const passwordField = () =>
+  field('Encryption password', { name: 'encryption', type: 'password', required: true, autocomplete: 'off' });
 const newPasswordFields = () => [
-  field('New encryption password', { name: 'first', type: 'password', required: true, minlength: MIN_PASSWORD_LENGTH,
-    autocomplete: 'new-password' },
-  `At least ${MIN_PASSWORD_LENGTH} characters. Not the password with which you sign in: the server sees that one.`),
-  field('Repeat the password', { name: 'second', type: 'password', required: true, autocomplete: 'new-password' })];
+  field('New encryption password', {
+    name: 'first',
+    type: 'password',
+    required: true,
+    minlength: MIN_PASSWORD_LENGTH,
+    autocomplete: 'new-password',
+  }, `At least ${MIN_PASSWORD_LENGTH} characters. Not the password with which you sign in: the server sees that one.`),
+  field('Repeat the password', { name: 'second', type: 'password', required: true, autocomplete: 'new-password' }),
+];
 
 /** Shows a recovery key or a fingerprint; lines break only between its groups. */
-export const code = (text) => el('code', { class: 'key-text' }, text.split(/(?<=[ -])/)
-  .flatMap((group) => [group, el('wbr')]));
+export const code = (text) =>
+  el('code', { class: 'key-text' }, text.split(/(?<=[ -])/)
+    .flatMap((group) => [group, el('wbr')]));
 
 /** Explains what encryption means, and then encrypts an empty space. */
 export function askToEncrypt(space, title, account) {
@@ -34,16 +40,21 @@ export function askToEncrypt(space, title, account) {
     await keyring.startEncryption(space);
     dialog.close();
   };
-  const about = [paragraph('Your browser then encrypts all names and contents here before it sends them. The server '
-    + 'still sees sizes, times and how folders are nested.'),
-  paragraph('Links, sharing of single files, search, thumbnails, WebDAV and S3 will not work here.'), warning(LOSS)];
+  const about = [
+    paragraph('Your browser then encrypts all names and contents here before it sends them. The server '
+      + 'still sees sizes, times and how folders are nested.'),
+    paragraph('Links, sharing of single files, search, thumbnails, WebDAV and S3 will not work here.'),
+    warning(LOSS),
+  ];
   if (!keyring.isSupported) {
     dialog.show(paragraph('Browsers can encrypt only on a page that comes over https or from localhost. Open this '
       + 'page over https, or use the command apidrive.'),
-    el('div', { class: 'buttons' }, button('Close', dialog.close)));
+      el('div', { class: 'buttons' }, button('Close', dialog.close)));
   } else if (keyring.hasKeyPair()) {
-    dialog.show(form([...about, passwordField()], [cancel(dialog), submit('Encrypt')],
-      ({ encryption }) => keyring.unlock(encryption).then(start)));
+    dialog.show(
+      form([...about, passwordField()], [cancel(dialog), submit('Encrypt')],
+        ({ encryption }) => keyring.unlock(encryption).then(start)),
+    );
   } else {
     showNewPassword(dialog, about, account, start);
   }
@@ -59,12 +70,19 @@ export function askForFirstPassword(account) {
 
 export function askToUnlock() {
   const dialog = openDialog('Unlock encrypted files');
-  const showRecovery = () => dialog.show(form([paragraph('With your recovery key you can choose a new password.'),
-    field('Recovery key', { name: 'recovery', required: true, placeholder: 'RK-', ...VERBATIM }),
-    ...newPasswordFields()], [cancel(dialog), submit('Set password')],
-  (values) => keyring.recover(values.recovery, confirmed(values)).then(dialog.close)));
-  dialog.show(form([passwordField()], [button('Use recovery key', showRecovery, 'quiet'), submit('Unlock')],
-    ({ encryption }) => keyring.unlock(encryption).then(dialog.close)));
+  const showRecovery = () =>
+    dialog.show(
+      form([
+        paragraph('With your recovery key you can choose a new password.'),
+        field('Recovery key', { name: 'recovery', required: true, placeholder: 'RK-', ...VERBATIM }),
+        ...newPasswordFields(),
+      ], [cancel(dialog), submit('Set password')],
+        (values) => keyring.recover(values.recovery, confirmed(values)).then(dialog.close)),
+    );
+  dialog.show(
+    form([passwordField()], [button('Use recovery key', showRecovery, 'quiet'), submit('Unlock')],
+      ({ encryption }) => keyring.unlock(encryption).then(dialog.close)),
+  );
   return dialog.closed;
 }
 
@@ -79,25 +97,39 @@ export function askToAccept(space) {
 export async function showKeys(space, isEmpty) {
   const [own, members] = await Promise.all([keyring.ownFingerprint(), keyring.members(space)]);
   const dialog = openDialog('Encryption');
-  const showGive = async (member) => dialog.show(comparison(dialog, member.Name,
-    await fingerprint(fromBase64(member.PublicKey)), 'Give key', async () => {
-      await keyring.give(space, member);
-      showOverview(`${member.Name} can now accept the key, and needs your fingerprint for that.`);
-    }, 'You cannot take the key back.'));
-  const showChange = () => dialog.show(form([paragraph('Your recovery key stays the same.'), ...newPasswordFields()],
-    [cancel(dialog), submit('Change password')],
-    (values) => keyring.changePassword(confirmed(values)).then(() => showOverview('Your password is changed.'))));
-  const showStop = () => dialog.show(form([paragraph('The server can read what you store here from now on.')],
-    [cancel(dialog), submit('Stop encrypting', 'danger')], () => keyring.stopEncryption(space).then(dialog.close)));
-  const memberRow = (member) => row({ tile: faceTile(member.Name), name: member.Name, about: statusOf(member) },
-    member.PublicKey && !member.HasKey && button('Give key', () => showGive(member), '', member.Name));
-  const showOverview = (news) => dialog.show(news && el('p', { role: 'status' }, news),
-    el('div', { class: 'key-part' }, el('h3', {}, 'Your fingerprint'), code(own),
-      el('small', {}, 'It is no secret. Others compare it when you exchange a key with them.')),
-    members.length > 1 && el('div', { class: 'key-part' }, el('h3', {}, 'Members'),
-      el('ul', { class: 'rows' }, members.map(memberRow))),
-    el('div', { class: 'buttons' }, isEmpty && button('Stop encrypting', showStop, 'quiet'),
-      button('Change password', showChange), button('Lock', () => location.reload())));
+  const showGive = async (member) =>
+    dialog.show(
+      comparison(dialog, member.Name, await fingerprint(fromBase64(member.PublicKey)), 'Give key', async () => {
+        await keyring.give(space, member);
+        showOverview(`${member.Name} can now accept the key, and needs your fingerprint for that.`);
+      }, 'You cannot take the key back.'),
+    );
+  const showChange = () =>
+    dialog.show(
+      form([paragraph('Your recovery key stays the same.'), ...newPasswordFields()], [
+        cancel(dialog),
+        submit('Change password'),
+      ], (values) => keyring.changePassword(confirmed(values)).then(() => showOverview('Your password is changed.'))),
+    );
+  const showStop = () =>
+    dialog.show(
+      form([paragraph('The server can read what you store here from now on.')], [
+        cancel(dialog),
+        submit('Stop encrypting', 'danger'),
+      ], () => keyring.stopEncryption(space).then(dialog.close)),
+    );
+  const memberRow = (member) =>
+    row({ tile: faceTile(member.Name), name: member.Name, about: statusOf(member) },
+      member.PublicKey && !member.HasKey && button('Give key', () => showGive(member), '', member.Name));
+  const showOverview = (news) =>
+    dialog.show(news && el('p', { role: 'status' }, news),
+      el('div', { class: 'key-part' }, el('h3', {}, 'Your fingerprint'), code(own),
+        el('small', {}, 'It is no secret. Others compare it when you exchange a key with them.')),
+      members.length > 1
+        && el('div', { class: 'key-part' }, el('h3', {}, 'Members'),
+          el('ul', { class: 'rows' }, members.map(memberRow))),
+      el('div', { class: 'buttons' }, isEmpty && button('Stop encrypting', showStop, 'quiet'),
+        button('Change password', showChange), button('Lock', () => location.reload())));
   showOverview();
   return dialog.closed;
 }
@@ -106,31 +138,38 @@ export async function showKeys(space, isEmpty) {
 function showNewPassword(dialog, about, account, then) {
   const recoveryKey = newRecoveryKey();
   const sheet = el('div', { class: 'key-part recovery' },
-    el('h3', {}, `Recovery key of ${account} at ${location.host}`),
-    code(recoveryKey),
+    el('h3', {}, `Recovery key of ${account} at ${location.host}`), code(recoveryKey),
     el('small', {}, 'It opens your encrypted files in API Drive if you forget your encryption password. Keep it '
       + 'secret, and away from this computer.'));
   let isCreated = false;
-  const showRecoveryKey = (password) => dialog.show(form([
-    paragraph('Print this key or write it down now. It is not shown again.'), sheet,
-    option('I have printed it or written it down', { type: 'checkbox', name: 'kept', required: true })],
-  [button('Print', () => print()), submit('Finish')], async () => {
-    if (!isCreated) {
-      await keyring.createKeyPair(password, recoveryKey);
-      isCreated = true;
-    }
-    await then();
-  }));
-  dialog.show(form([...about, ...newPasswordFields()], [cancel(dialog), submit('Continue')],
-    (values) => showRecoveryKey(confirmed(values))));
+  const showRecoveryKey = (password) =>
+    dialog.show(
+      form([
+        paragraph('Print this key or write it down now. It is not shown again.'),
+        sheet,
+        option('I have printed it or written it down', { type: 'checkbox', name: 'kept', required: true }),
+      ], [button('Print', () => print()), submit('Finish')], async () => {
+        if (!isCreated) {
+          await keyring.createKeyPair(password, recoveryKey);
+          isCreated = true;
+        }
+        await then();
+      }),
+    );
+  dialog.show(
+    form([...about, ...newPasswordFields()], [cancel(dialog), submit('Continue')],
+      (values) => showRecoveryKey(confirmed(values))),
+  );
 }
 
 /** Public keys come from the server, so only people can confirm them. */
 function comparison(dialog, name, expected, label, act, more = '') {
-  return form([paragraph(`Ask ${name} for their fingerprint, in person or by phone. If it differs from this one, `
-    + `stop: the key is not theirs. ${more}`), code(expected),
-  option(`${name} told me this same fingerprint`, { type: 'checkbox', name: 'compared', required: true })],
-  [cancel(dialog), submit(label)], act);
+  return form([
+    paragraph(`Ask ${name} for their fingerprint, in person or by phone. If it differs from this one, `
+      + `stop: the key is not theirs. ${more}`),
+    code(expected),
+    option(`${name} told me this same fingerprint`, { type: 'checkbox', name: 'compared', required: true }),
+  ], [cancel(dialog), submit(label)], act);
 }
 
 function statusOf({ PublicKey, HasKey }) {
@@ -140,6 +179,7 @@ function statusOf({ PublicKey, HasKey }) {
   return PublicKey ? 'Needs the key, or has yet to accept it' : 'Has not chosen an encryption password yet';
 }
 
+/** @param {Record<string, string>} values */
 function confirmed({ first, second }) {
   if (first !== second) {
     throw new Error('The two passwords differ. Type them again.');

@@ -31,9 +31,16 @@ export const ownFingerprint = () => envelopes.fingerprint(own.publicKey);
 /** One of plain, keyChanged, unsupported, needsPassword, locked, offered, waiting and open. */
 export function stateOf(space) {
   const id = reportedSpace(space)?.KeyId ?? null;
-  return Object.entries({ keyChanged: id !== seenId(space), plain: id === null, unsupported: !isSupported,
-    needsPassword: !hasKeyPair(), locked: !own, open: keys.get(space)?.id === id, offered: offers.has(space),
-    waiting: true }).find(([, applies]) => applies)[0];
+  return Object.entries({
+    keyChanged: id !== seenId(space),
+    plain: id === null,
+    unsupported: !isSupported,
+    needsPassword: !hasKeyPair(),
+    locked: !own,
+    open: keys.get(space)?.id === id,
+    offered: offers.has(space),
+    waiting: true,
+  }).find(([, applies]) => applies)[0];
 }
 
 /** The key for a request; null in an ordinary space. Throws if the space is encrypted and not open. */
@@ -77,8 +84,10 @@ export async function changePassword(password) {
 
 export async function createKeyPair(password, recoveryKey) {
   const pair = await envelopes.newKeyPair();
-  await send('POST', `${ROUTE}/key`, { ...await byPassword(pair, password),
-    ByRecoveryKey: toBase64(await envelopes.wrapPrivateKey(pair, envelopes.recoveryKey(recoveryKey))) });
+  await send('POST', `${ROUTE}/key`, {
+    ...await byPassword(pair, password),
+    ByRecoveryKey: toBase64(await envelopes.wrapPrivateKey(pair, envelopes.recoveryKey(recoveryKey))),
+  });
   own = pair;
   await loadKeys();
 }
@@ -100,19 +109,24 @@ export const members = async (space) => (await send('GET', `${spaceUrl(space)}/m
 export const give = (space, member) => putEnvelope(space, keyOf({ Space: space }), member);
 
 /** Replaces the envelope of the sender by one of this account, which all its devices then trust. */
-export const accept = (space) => putEnvelope(space, offers.get(space).key,
-  { Name: reported.Account, PublicKey: toBase64(own.publicKey) });
+export const accept = (space) =>
+  putEnvelope(space, offers.get(space).key, { Name: reported.Account, PublicKey: toBase64(own.publicKey) });
 
 async function putEnvelope(space, key, { Name, PublicKey }) {
   await send('PUT', `${spaceUrl(space)}/members/${encodeURIComponent(Name)}`,
     await envelope(space, key, fromBase64(PublicKey)));
 }
 
-const envelope = async (space, key, recipient) => ({ KeyId: key.id, PublicKey: toBase64(recipient),
-  Envelope: toBase64(await envelopes.wrapSpaceKey(own, key, space, recipient)) });
+const envelope = async (space, key, recipient) => ({
+  KeyId: key.id,
+  PublicKey: toBase64(recipient),
+  Envelope: toBase64(await envelopes.wrapSpaceKey(own, key, space, recipient)),
+});
 
-const byPassword = async (pair, password) => ({ PublicKey: toBase64(pair.publicKey),
-  ByPassword: toBase64(await envelopes.wrapPrivateKey(pair, envelopes.password(password))) });
+const byPassword = async (pair, password) => ({
+  PublicKey: toBase64(pair.publicKey),
+  ByPassword: toBase64(await envelopes.wrapPrivateKey(pair, envelopes.password(password))),
+});
 
 async function openOwn(name, unlockSecret, failure) {
   const pair = unlockSecret

@@ -18,8 +18,8 @@ export const toBase64 = (bytes) => btoa(String.fromCharCode(...bytes));
 export const toBase64Url = (bytes) => toBase64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 
 /** Reads both alphabets of base64. */
-export const fromBase64 = (text) => Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')),
-  (character) => character.charCodeAt(0));
+export const fromBase64 = (text) =>
+  Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (character) => character.charCodeAt(0));
 
 export const sha256 = async (bytes) => new Uint8Array(await crypto.subtle.digest('SHA-256', bytes));
 
@@ -37,15 +37,20 @@ export function join(...parts) {
 export async function derive(secret, salt, purpose) {
   const key = await crypto.subtle.importKey('raw', secret, 'HKDF', false, ['deriveBits']);
   return new Uint8Array(await crypto.subtle.deriveBits(
-    { name: 'HKDF', hash: 'SHA-256', salt, info: utf8(`apidrive 1 ${purpose}`) }, key, KEY_BYTES * 8));
+    { name: 'HKDF', hash: 'SHA-256', salt, info: utf8(`apidrive 1 ${purpose}`) },
+    key,
+    KEY_BYTES * 8,
+  ));
 }
 
 /** Returns {seal, open}; both take a context and bytes. `open` returns null if anything is wrong with them. */
 export async function createSealer(secret, salt, purpose) {
   const cipherKey = await crypto.subtle.importKey('raw', await derive(secret, salt, `${purpose} cipher`), 'AES-GCM',
     false, ['encrypt', 'decrypt']);
-  const nonceKey = await crypto.subtle.importKey('raw', await derive(secret, salt, `${purpose} nonce`),
-    { name: 'HMAC', hash: 'SHA-256' }, false, ['sign']);
+  const nonceKey = await crypto.subtle.importKey('raw', await derive(secret, salt, `${purpose} nonce`), {
+    name: 'HMAC',
+    hash: 'SHA-256',
+  }, false, ['sign']);
   return {
     async seal(context, plain) {
       const contextLength = new Uint8Array(4);
@@ -53,10 +58,14 @@ export async function createSealer(secret, salt, purpose) {
       const iv = new Uint8Array(await crypto.subtle.sign('HMAC', nonceKey, join(contextLength, context, plain)), 0,
         NONCE_BYTES);
       return join(iv, new Uint8Array(
-        await crypto.subtle.encrypt({ name: 'AES-GCM', iv, additionalData: context }, cipherKey, plain)));
+        await crypto.subtle.encrypt({ name: 'AES-GCM', iv, additionalData: context }, cipherKey, plain),
+      ));
     },
-    open: (context, sealed) => crypto.subtle.decrypt(
-      { name: 'AES-GCM', iv: sealed.subarray(0, NONCE_BYTES), additionalData: context }, cipherKey,
-      sealed.subarray(NONCE_BYTES)).then((plain) => new Uint8Array(plain), () => null),
+    open: (context, sealed) =>
+      crypto.subtle.decrypt(
+        { name: 'AES-GCM', iv: sealed.subarray(0, NONCE_BYTES), additionalData: context },
+        cipherKey,
+        sealed.subarray(NONCE_BYTES),
+      ).then((plain) => new Uint8Array(plain), () => null),
   };
 }

@@ -37,9 +37,11 @@ export async function spaceKey(secret) {
   return {
     secret,
     id: toBase64(id),
-    encryptPath: async (path) => (await Promise.all(path.split('/').map((name) => name && encryptName(name))))
-      .join('/'),
-    decryptPath: (path) => Promise.all(path.replace(/\/$/, '').split('/').map(decryptName))
-      .then((plain) => plain.join('/') + (path.endsWith('/') ? '/' : ''), () => null),
+    encryptPath: async (path) =>
+      (await Promise.all(path.split('/').map((name) => name && encryptName(name))))
+        .join('/'),
+    decryptPath: (path) =>
+      Promise.all(path.replace(/\/$/, '').split('/').map(decryptName))
+        .then((plain) => plain.join('/') + (path.endsWith('/') ? '/' : ''), () => null),
   };
 }

@@ -9,7 +9,8 @@ import { askName } from '../name-dialog.js';
 import { Editor } from './editor.js';
 import { createEmpty } from './text-file.js';
 
-export const mayEdit = (item) => item.Kind === 'file' && !item.at && isText(item) && may('read', item)
+export const mayEdit = (item) =>
+  item.Kind === 'file' && !item.at && isText(item) && may('read', item)
   && may('change', item);
 
 /** Opens the editor, or says why the file cannot be edited. Resolves when that dialog is closed. */

@@ -98,10 +98,11 @@ export class Editor {
     }
     this.#dialog.showModal(); // the Back gesture of a phone has closed it already
     const question = openDialog('Save your changes?');
-    const answer = (label, kind, act) => button(label, () => {
-      question.close();
-      act();
-    }, kind);
+    const answer = (label, kind, act) =>
+      button(label, () => {
+        question.close();
+        act();
+      }, kind);
     question.show(el('p', {}, `Your changes to “${this.#file.name}” are not saved yet.`),
       el('div', { class: 'buttons' }, answer('Keep editing', 'quiet', () => this.#area.focus()),
         answer('Discard', 'danger', () => this.#close()), answer('Save', 'primary', () => this.#saveAndClose())));
@@ -124,7 +125,8 @@ export class Editor {
 }
 
 function conflictText({ ModifiedBy }, copyName) {
-  const cause = ModifiedBy && ModifiedBy !== account.name ? `${ModifiedBy} changed this file too`
+  const cause = ModifiedBy && ModifiedBy !== account.name
+    ? `${ModifiedBy} changed this file too`
     : 'This file was also changed elsewhere';
   return `${cause}: both are kept. Your text is saved as “${copyName}”.`;
 }

@@ -11,13 +11,19 @@ import { decodeText, encodeText } from './text-format.js';
 
 const MAX_BYTES = 1_000_000; // typing in a longer text is slow
 
-const targetOf = ({ Space }, keepsBoth) => ({ url: urlOf({ Space, Path: '' }), keepsBoth,
-  encrypt: uploadEncryption({ Space }) });
+const targetOf = ({ Space }, keepsBoth) => ({
+  url: urlOf({ Space, Path: '' }),
+  keepsBoth,
+  encrypt: uploadEncryption({ Space }),
+});
 
 /** Fails with status 412 if a file with other bytes has the path. */
-export const createEmpty = (file) => new FileUpload(
-  { file: new File([], file.Name, { type: 'text/plain; charset=utf-8' }), path: file.Path },
-  targetOf(file, false), () => {}).run();
+export const createEmpty = (file) =>
+  new FileUpload(
+    { file: new File([], file.Name, { type: 'text/plain; charset=utf-8' }), path: file.Path },
+    targetOf(file, false),
+    () => {},
+  ).run();
 
 export class TextFile {
   /** The text as it was last loaded or saved. */
@@ -65,7 +71,8 @@ export class TextFile {
     this.#upload = upload;
     await upload.run().catch((failure) => {
       throw upload.other && upload.other.ETag !== ETag
-        ? new Error('The file was changed elsewhere, and a copy cannot be added to its folder.') : failure;
+        ? new Error('The file was changed elsewhere, and a copy cannot be added to its folder.')
+        : failure;
     });
     this.text = text;
     this.#file = { ...this.#file, Path: upload.path, ETag: upload.storedTag };

@@ -14,31 +14,38 @@ export function startOfDay(at, offset = 0) {
 }
 
 /** Adds up one or more bars of the API, the oldest first. */
-export const sumOf = (bars) => ({ First: bars[0]?.First, Last: bars.at(-1)?.Last,
+export const sumOf = (bars) => ({
+  First: bars[0]?.First,
+  Last: bars.at(-1)?.Last,
   Deleted: bars.reduce((sum, bar) => sum + bar.Deleted, 0),
-  Changed: bars.reduce((sum, bar) => sum + bar.Changed, 0) });
+  Changed: bars.reduce((sum, bar) => sum + bar.Changed, 0),
+});
 
 /** For example "212 deleted, 40 changed". */
-export const describe = ({ Deleted, Changed }) => [Deleted > 0 && `${count(Deleted)} deleted`,
-  Changed > 0 && `${count(Changed)} added or changed`].filter(Boolean).join(', ') || 'no changes';
+export const describe = ({ Deleted, Changed }) =>
+  [Deleted > 0 && `${count(Deleted)} deleted`, Changed > 0 && `${count(Changed)} added or changed`].filter(Boolean)
+    .join(', ') || 'no changes';
 
 /** Returns {start, Deleted, Changed} for each day up to today. There must be a bar. */
 export function daysOf({ Start, Bars }) {
   // In some time zones, midnight falls into an hour of the API. That hour counts for both days.
-  const byDay = Map.groupBy(Bars.flatMap((bar) => [...new Set([+startOfDay(bar.First), +startOfDay(bar.Last)])]
-    .map((day) => ({ ...bar, day }))), ({ day }) => day);
-  const last = Math.max(startOfDay(Date.now()), ...byDay.keys());
-  const first = Math.min(Math.max(startOfDay(Start), startOfDay(last, 1 - FEWEST_DAYS)), ...byDay.keys());
+  const byDay = Map.groupBy(Bars.flatMap((bar) =>
+    [...new Set([+startOfDay(bar.First), +startOfDay(bar.Last)])]
+      .map((day) => ({ ...bar, day }))
+  ), ({ day }) => day);
+  const last = Math.max(+startOfDay(Date.now()), ...byDay.keys());
+  const first = Math.min(Math.max(+startOfDay(Start), +startOfDay(last, 1 - FEWEST_DAYS)), ...byDay.keys());
   const days = [];
-  for (let start = new Date(first); start <= last; start = startOfDay(start, 1)) {
+  for (let start = new Date(first); +start <= last; start = startOfDay(start, 1)) {
     days.push({ start, ...sumOf(byDay.get(+start) ?? []) });
   }
   return days;
 }
 
 /** The recent day with the most deletions; of equal ones, the latest. */
-export const likeliestDay = (days) => days.filter(totalOf).slice(-RECENT_DAYS)
-  .reduce((best, day) => (day.Deleted >= best.Deleted ? day : best));
+export const likeliestDay = (days) =>
+  days.filter(totalOf).slice(-RECENT_DAYS)
+    .reduce((best, day) => (day.Deleted >= best.Deleted ? day : best));
 
 export function chart(days, chosen, onChoose) {
   const highest = Math.max(...days.map(totalOf));
@@ -46,19 +53,25 @@ export function chart(days, chosen, onChoose) {
     const name = `${dayName(day.start)}: ${describe(day)}`;
     const bar = el('span', { class: 'day-bar' }, part('is-changed', day.Changed / totalOf(day)),
       part('is-deleted', day.Deleted / totalOf(day)));
-    bar.style.setProperty('--height', Math.sqrt(totalOf(day) / highest)); // keeps small days visible beside large ones
+    // The square root keeps small days visible beside large ones.
+    bar.style.setProperty('--height', String(Math.sqrt(totalOf(day) / highest)));
     return el('label', { title: name },
-      el('input', { type: 'radio', name: 'day', 'aria-label': name, checked: day === chosen,
-        disabled: totalOf(day) === 0, change: () => onChoose(day) }),
-      el('b', {}, day.Deleted > 0 && short.format(day.Deleted)), bar,
+      el('input', {
+        type: 'radio',
+        name: 'day',
+        'aria-label': name,
+        checked: day === chosen,
+        disabled: totalOf(day) === 0,
+        change: () => onChoose(day),
+      }), el('b', {}, day.Deleted > 0 && short.format(day.Deleted)), bar,
       el('small', {}, weekday(day.start).slice(0, 3)), el('span', {}, day.start.getDate()));
   };
   return el('div', { class: 'days', role: 'radiogroup', 'aria-label': 'Day' }, el('div', {}, days.map(column)));
 }
 
-export const legend = () => el('p', { class: 'day-legend', 'aria-hidden': 'true' },
-  el('span', {}, el('i', { class: 'is-deleted' }), 'Deleted'),
-  el('span', {}, el('i', { class: 'is-changed' }), 'Added or changed'));
+export const legend = () =>
+  el('p', { class: 'day-legend', 'aria-hidden': 'true' }, el('span', {}, el('i', { class: 'is-deleted' }), 'Deleted'),
+    el('span', {}, el('i', { class: 'is-changed' }), 'Added or changed'));
 
 const totalOf = ({ Deleted, Changed }) => Deleted + Changed;
 

@@ -1,6 +1,6 @@
 // The dialog that rewinds a folder: the user chooses a moment, sees what would change, and confirms.
 
-import { el } from '../../shared/dom.js';
+import { el, find } from '../../shared/dom.js';
 import { dayAndTime, sentence } from '../../shared/format.js';
 import { button, form, openDialog, submit } from '../../shared/forms.js';
 import { titleOf } from '../account.js';
@@ -24,13 +24,14 @@ export function openRewind({ Space, Path }, givenMoment) {
     const step = ++latestStep;
     content.replaceChildren(el('p', { class: 'soft', role: 'status' }, waiting));
     content.focus();
-    const element = await build().catch((failure) => el('div', { class: 'stack' },
-      el('p', { class: 'error', role: 'alert' }, sentence(failure.message)), el('div', { class: 'buttons' }, onFailure,
-        button('Try again', () => showStep(waiting, build, ...onFailure)))));
+    const element = await build().catch((failure) =>
+      el('div', { class: 'stack' }, el('p', { class: 'error', role: 'alert' }, sentence(failure.message)),
+        el('div', { class: 'buttons' }, onFailure, button('Try again', () => showStep(waiting, build, ...onFailure))))
+    );
     if (step === latestStep) {
       content.replaceChildren(element);
       content.querySelector(':checked')?.scrollIntoView({ block: 'nearest', inline: 'center' });
-      content.querySelector(':checked, h3[tabindex]')?.focus();
+      find(content, ':checked, h3[tabindex]')?.focus();
     }
   }
 
@@ -49,14 +50,20 @@ export function openRewind({ Space, Path }, givenMoment) {
       await startRewind(await stored(folder), moment);
       dialog.close();
     };
-    const browse = preview.EarlierPath !== null && el('a', { class: 'button', click: dialog.close,
-      href: folderHash({ Space, Path: preview.EarlierPath, at: moment }) }, 'Browse as it was');
-    return form([el('h3', { tabindex: -1 }, `Back to ${dayAndTime(moment)}`),
+    const browse = preview.EarlierPath !== null
+      && el('a', {
+        class: 'button',
+        click: dialog.close,
+        href: folderHash({ Space, Path: preview.EarlierPath, at: moment }),
+      }, 'Browse as it was');
+    return form([
+      el('h3', { tabindex: -1 }, `Back to ${dayAndTime(moment)}`),
       preview.EarlierPath === null && el('p', {}, 'This folder did not exist at that time.'),
-      effectList(folder, moment, preview), el('p', { class: 'soft' }, changesAnything(preview)
+      effectList(folder, moment, preview),
+      el('p', { class: 'soft' }, changesAnything(preview)
         ? 'The rewind destroys nothing, and you can undo it.'
-        : 'A rewind to that time would change nothing.')],
-    [back(), browse, changesAnything(preview) && submit('Rewind')], start);
+        : 'A rewind to that time would change nothing.'),
+    ], [back(), browse, changesAnything(preview) && submit('Rewind')], start);
   }, back()];
 
   dialog.show(content);

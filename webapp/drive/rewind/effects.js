@@ -12,21 +12,37 @@ const EFFECTS = {
   restore: { picture: 'restore', one: 'comes back', several: 'come back' },
   revert: { picture: 'clock', one: 'gets its earlier content', several: 'get their earlier content' },
   move: { picture: 'move', one: 'gets its earlier name or place', several: 'get their earlier name or place' },
-  trash: { picture: 'delete', one: 'is newer and goes to the trash, with all that it contains',
-    several: 'are newer and go to the trash, with all that they contain' },
-  lost: { picture: 'info', one: 'cannot come back', several: 'cannot come back',
-    warning: 'They were deleted for good, or the history had no room for them.' },
-  older: { picture: 'info', one: 'gets an older version', several: 'get an older version',
-    warning: 'The version from that time is gone, so the one before it comes back.' },
-  shared: { picture: 'people', one: 'returns to a shared place', several: 'return to a shared place',
-    warning: 'People with a share or link will be able to open them.' },
+  trash: {
+    picture: 'delete',
+    one: 'is newer and goes to the trash, with all that it contains',
+    several: 'are newer and go to the trash, with all that they contain',
+  },
+  lost: {
+    picture: 'info',
+    one: 'cannot come back',
+    several: 'cannot come back',
+    warning: 'They were deleted for good, or the history had no room for them.',
+  },
+  older: {
+    picture: 'info',
+    one: 'gets an older version',
+    several: 'get an older version',
+    warning: 'The version from that time is gone, so the one before it comes back.',
+  },
+  shared: {
+    picture: 'people',
+    one: 'returns to a shared place',
+    several: 'return to a shared place',
+    warning: 'People with a share or link will be able to open them.',
+  },
 };
 
 /** Whether the rewind of a preview would change anything. */
 export const changesAnything = ({ Counts }) => Object.keys(Counts).some((effect) => !EFFECTS[effect].warning);
 
-export const effectList = (folder, moment, preview) => el('div', { class: 'effects' }, Object.keys(EFFECTS)
-  .filter((effect) => preview.Counts[effect]).map((effect) => section(folder, moment, preview, effect)));
+export const effectList = (folder, moment, preview) =>
+  el('div', { class: 'effects' }, Object.keys(EFFECTS)
+    .filter((effect) => preview.Counts[effect]).map((effect) => section(folder, moment, preview, effect)));
 
 function section(folder, moment, { Counts, Entries }, effect) {
   const { picture, one, several, warning } = EFFECTS[effect];
@@ -47,13 +63,16 @@ function section(folder, moment, { Counts, Entries }, effect) {
   }, 'quiet');
   append(Entries.filter(({ Effect }) => Effect === effect));
   return el('details', { open: Boolean(warning), class: warning && 'is-warning' },
-    el('summary', {}, icon(picture), el('span', {}, el('b', {}, plural(total, 'item')), ' ',
-      total === 1 ? one : several)), warning && el('p', {}, warning), list, more);
+    el('summary', {}, icon(picture),
+      el('span', {}, el('b', {}, plural(total, 'item')), ' ', total === 1 ? one : several)),
+    warning && el('p', {}, warning), list, more);
 }
 
 function line(entry, folder) {
-  const shown = (path) => (path.startsWith(folder.Path) && path !== folder.Path
-    ? path.slice(folder.Path.length) : path).replace(/\/$/, '').replaceAll('/', ' › ');
+  const shown = (path) =>
+    (path.startsWith(folder.Path) && path !== folder.Path
+      ? path.slice(folder.Path.length)
+      : path).replace(/\/$/, '').replaceAll('/', ' › ');
   return el('li', {}, icon(isFolder(entry) ? 'folder' : 'file'),
     el('span', {}, shown(entry.Path), entry.From && el('small', {}, `now ${shown(entry.From)}`)));
 }

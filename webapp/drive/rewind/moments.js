@@ -22,19 +22,30 @@ export async function momentChooser(folder, onChoose) {
   const list = el('div', { class: 'choices moments' });
   let wanted = null;
 
-  const choice = (text, changes, standsOut) => el('button', { type: 'button', class: 'choose',
-    'aria-label': `${text}: ${describe(changes)}`, click: () => onChoose(justBefore(changes, history.Start)) },
-  el('span', {}, el('span', { class: 'named' }, text),
-    el('span', { class: standsOut ? 'has-deleted' : 'soft' }, describe(changes))), icon('right'));
-  const choices = (bursts) => [bursts.length > 1 && choice('Before all of these', sumOf(bursts)),
-    ...bursts.map((burst) => choice(`Before ${timeOfDay(burst.First)}`, burst, burst.Deleted > 0))].filter(Boolean);
+  const choice = (text, changes, standsOut) =>
+    el('button', {
+      type: 'button',
+      class: 'choose',
+      'aria-label': `${text}: ${describe(changes)}`,
+      click: () => onChoose(justBefore(changes, history.Start)),
+    },
+      el('span', {}, el('span', { class: 'named' }, text),
+        el('span', { class: standsOut ? 'has-deleted' : 'soft' }, describe(changes))), icon('right'));
+  const choices = (bursts) =>
+    [
+      bursts.length > 1 && choice('Before all of these', sumOf(bursts)),
+      ...bursts.map((burst) => choice(`Before ${timeOfDay(burst.First)}`, burst, burst.Deleted > 0)),
+    ].filter(Boolean);
 
   async function showDay(day) {
     wanted = day;
     const content = await changeChart(folder, day.start.toISOString())
-      .then(({ Bars }) => choices(burstsOf(Bars.filter(({ First }) => new Date(First) < startOfDay(day.start, 1)))),
-        (failure) => [el('p', { class: 'error' }, sentence(failure.message)),
-          button('Try again', () => showDay(day), 'more')]);
+      .then(({ Bars }) => choices(burstsOf(Bars.filter(({ First }) => new Date(First) < startOfDay(day.start, 1)))), (
+        failure,
+      ) => [
+        el('p', { class: 'error' }, sentence(failure.message)),
+        button('Try again', () => showDay(day), 'more'),
+      ]);
     if (wanted === day) {
       title.textContent = `${dayName(day.start)}: go back to the moment…`;
       list.replaceChildren(...content);
@@ -43,8 +54,7 @@ export async function momentChooser(folder, onChoose) {
   }
 
   await showDay(likeliestDay(days));
-  return el('div', { class: 'stack' },
-    el('p', {}, 'When did things go wrong? You will see a preview first.'),
+  return el('div', { class: 'stack' }, el('p', {}, 'When did things go wrong? You will see a preview first.'),
     el('div', {}, chart(days, wanted, showDay), legend()), el('div', {}, title, list),
     exactField(history.Start, onChoose));
 }
@@ -54,7 +64,7 @@ function burstsOf(minutes) {
   const bursts = [];
   for (const minute of minutes) {
     const last = bursts.at(-1);
-    const goesOn = last && new Date(minute.First) - new Date(last.Last) <= LONGEST_PAUSE
+    const goesOn = last && new Date(minute.First).getTime() - new Date(last.Last).getTime() <= LONGEST_PAUSE
       && (last.Deleted > 0 || minute.Deleted === 0);
     bursts.push(goesOn ? sumOf([bursts.pop(), minute]) : minute);
   }
@@ -68,9 +78,15 @@ function justBefore({ First }, start) {
 
 function exactField(start, onChoose) {
   const local = (at) => new Date(at - new Date(at).getTimezoneOffset() * MINUTE).toISOString().replace(/\..*/, '');
-  return el('details', {}, el('summary', {}, 'Enter an exact time'), form([
-    field('Date and time', { name: 'moment', type: 'datetime-local', step: 1, required: true,
-      min: local(Date.parse(start) + SECOND), value: local(Date.now()) },
-    `The history begins on ${exactTime(start)}.`)],
-  [submit('Continue', '')], ({ moment }) => onChoose(new Date(moment).toISOString())));
+  return el('details', {}, el('summary', {}, 'Enter an exact time'),
+    form([
+      field('Date and time', {
+        name: 'moment',
+        type: 'datetime-local',
+        step: 1,
+        required: true,
+        min: local(Date.parse(start) + SECOND),
+        value: local(Date.now()),
+      }, `The history begins on ${exactTime(start)}.`),
+    ], [submit('Continue', '')], ({ moment }) => onChoose(new Date(moment).toISOString())));
 }

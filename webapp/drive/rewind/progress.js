@@ -49,7 +49,8 @@ export async function showRewind(Space, first, { isUndo = false, startedOn = nul
         location.assign(folderHash(await nearestFolder(folder)));
       }
       dispatchEvent(new CustomEvent('fileschange'));
-      showResult(Space, status, isUndo ? 'The rewind is undone.'
+      showResult(Space, status, isUndo
+        ? 'The rewind is undone.'
         : sentence(`${name} was rewound to ${dayAndTime(status.Moment)}`), isUndo);
     }
   }
@@ -57,8 +58,11 @@ export async function showRewind(Space, first, { isUndo = false, startedOn = nul
   hide();
   sessionStorage.setItem(storageKey(), Space);
   if (!first.IsFinished) {
-    show([el('b', {}, isUndo ? 'Undoing the rewind…' : `Rewinding ${name} to ${dayAndTime(first.Moment)}…`), bar,
-      steps]);
+    show([
+      el('b', {}, isUndo ? 'Undoing the rewind…' : `Rewinding ${name} to ${dayAndTime(first.Moment)}…`),
+      bar,
+      steps,
+    ]);
   }
   stopPolling = poll(() => lastRewind(Space).then(update), INTERVAL, () => {});
   await update(first);
@@ -67,21 +71,28 @@ export async function showRewind(Space, first, { isUndo = false, startedOn = nul
 function showResult(Space, { Path, UndoTo, Skipped }, text, isUndo) {
   const undo = async ({ currentTarget }) => {
     currentTarget.disabled = true;
-    await startRewind({ Space, Path }, UndoTo, true).catch((failure) => toast(
-      `The rewind could not be undone. ${sentence(failure.message)}`, { stays: true }));
+    await startRewind({ Space, Path }, UndoTo, true).catch((failure) =>
+      toast(
+        `The rewind could not be undone. ${sentence(failure.message)}`,
+        { stays: true },
+      )
+    );
     currentTarget.disabled = false;
   };
-  show([el('b', {}, text), Skipped > 0
-    && el('small', {}, `${plural(Skipped, 'step')} had to be left out, because files are locked or have changed.`)],
-  !isUndo && button('Undo', undo, '', 'the rewind'), iconButton('remove', 'Close', 'the result of the rewind', () => {
-    hide();
-    document.getElementById('main').focus({ preventScroll: true });
-  }));
+  show([
+    el('b', {}, text),
+    Skipped > 0
+    && el('small', {}, `${plural(Skipped, 'step')} had to be left out, because files are locked or have changed.`),
+  ], !isUndo && button('Undo', undo, '', 'the rewind'),
+    iconButton('remove', 'Close', 'the result of the rewind', () => {
+      hide();
+      document.getElementById('main').focus({ preventScroll: true });
+    }));
   sessionStorage.removeItem(storageKey());
 }
 
-const show = (lines, ...buttons) => notice.replaceChildren(el('div', { class: 'rewind-notice' }, icon('rewind'),
-  el('div', {}, lines), buttons));
+const show = (lines, ...buttons) =>
+  notice.replaceChildren(el('div', { class: 'rewind-notice' }, icon('rewind'), el('div', {}, lines), buttons));
 
 function hide() {
   stopPolling?.();

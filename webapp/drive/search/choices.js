@@ -7,24 +7,39 @@ import { isEncrypted } from '../crypto/keyring.js';
 const DAY = 86_400_000; // ms
 const MEGABYTE = 1e6;
 const YEARS_OFFERED = 5;
-const TYPES = { folder: 'Folders', document: 'Documents', spreadsheet: 'Spreadsheets', presentation: 'Presentations',
-  pdf: 'PDF files', picture: 'Pictures', video: 'Videos', audio: 'Audio', archive: 'Archives', text: 'Text files' };
+const TYPES = {
+  folder: 'Folders',
+  document: 'Documents',
+  spreadsheet: 'Spreadsheets',
+  presentation: 'Presentations',
+  pdf: 'PDF files',
+  picture: 'Pictures',
+  video: 'Videos',
+  audio: 'Audio',
+  archive: 'Archives',
+  text: 'Text files',
+};
 
 const choice = (value, text, parameters) => ({ value, text, parameters });
 
 /** `choices` gets the value in the address, and the folder that was open before the search, if any. */
 export const FILTERS = [
   { name: 'folder', label: 'Folder', any: 'Any folder', choices: folders },
-  { name: 'type', label: 'Type', any: 'Any type',
-    choices: () => Object.entries(TYPES).map(([type, text]) => choice(type, text, { type })) },
+  {
+    name: 'type',
+    label: 'Type',
+    any: 'Any type',
+    choices: () => Object.entries(TYPES).map(([type, text]) => choice(type, text, { type })),
+  },
   { name: 'changed', label: 'Changed', any: 'Any time', choices: times },
   { name: 'size', label: 'Size', any: 'Any size', choices: sizes },
   { name: 'by', label: 'Last changed by', any: 'By anyone', choices: people },
 ];
 
 /** Returns the parameters of the API for the filters of a query. Ignores unknown values. */
-export const parametersOf = (query) => Object.assign({}, ...FILTERS
-  .map(({ name, choices }) => choices(query[name]).find(({ value }) => value === query[name])?.parameters));
+export const parametersOf = (query) =>
+  Object.assign({}, ...FILTERS
+    .map(({ name, choices }) => choices(query[name]).find(({ value }) => value === query[name])?.parameters));
 
 function folders(chosen, lastFolder) {
   const [Space, ...names] = chosen?.split('/') ?? [];
@@ -41,15 +56,22 @@ function times() {
     choice(value, text, { since: new Date(Date.now() - days * DAY).toISOString() });
   const startOf = (year) => new Date(year, 0).toISOString();
   const years = Array.from({ length: YEARS_OFFERED }, (_, age) => new Date().getFullYear() - age);
-  return [within('day', 'Last 24 hours', 1), within('week', 'Last 7 days', 7), within('month', 'Last 30 days', 30),
+  return [
+    within('day', 'Last 24 hours', 1),
+    within('week', 'Last 7 days', 7),
+    within('month', 'Last 30 days', 30),
     ...years.map((year) => choice(String(year), `In ${year}`, { since: startOf(year), until: startOf(year + 1) })),
-    choice('earlier', `Before ${years.at(-1)}`, { until: startOf(years.at(-1)) })];
+    choice('earlier', `Before ${years.at(-1)}`, { until: startOf(years.at(-1)) }),
+  ];
 }
 
 function sizes() {
-  return [choice('small', 'Up to 1 MB', { maxSize: MEGABYTE }), choice('1MB', 'From 1 MB', { minSize: MEGABYTE }),
+  return [
+    choice('small', 'Up to 1 MB', { maxSize: MEGABYTE }),
+    choice('1MB', 'From 1 MB', { minSize: MEGABYTE }),
     choice('100MB', 'From 100 MB', { minSize: 100 * MEGABYTE }),
-    choice('1GB', 'From 1 GB', { minSize: 1_000 * MEGABYTE })];
+    choice('1GB', 'From 1 GB', { minSize: 1_000 * MEGABYTE }),
+  ];
 }
 
 function people(chosen) {

@@ -25,7 +25,7 @@ export function showSearchControls(view) {
 }
 
 function showFilters(query) {
-  const focused = bar.querySelector('select:focus')?.name;
+  const focused = bar.querySelector('select:focus')?.getAttribute('name');
   replaceIfChanged(bar, FILTERS.map((filter) => menu(filter, query)), hasFilters(query)
     && button('Clear filters', () => location.replace(queryHash({ text: currentQuery().text })), 'quiet'));
   for (const select of bar.querySelectorAll('select')) {

@@ -6,7 +6,7 @@ import { focusList } from '../list.js';
 import { currentQuery, hasFilters, queryHash } from './query.js';
 
 const TYPING_PAUSE = 200; // ms
-const field = document.getElementById('search');
+const field = /** @type {HTMLInputElement} */ (document.getElementById('search'));
 let timer = null;
 let hashBefore = '#';
 

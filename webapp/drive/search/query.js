@@ -8,9 +8,11 @@ const PREFIX = '#search/';
 export function currentQuery() {
   const { hash } = currentAddress();
   return `${hash}/`.startsWith(PREFIX)
-    ? Object.fromEntries(new URLSearchParams(`text=${hash.slice(PREFIX.length)}`)) : null;
+    ? Object.fromEntries(new URLSearchParams(`text=${hash.slice(PREFIX.length)}`))
+    : null;
 }
 
+/** @param {Record<string, string>} query */
 export function queryHash({ text, ...filters }) {
   return PREFIX + encodeURIComponent(text) + Object.entries(filters).filter(([, value]) => value)
     .map(([name, value]) => `&${name}=${encodeURIComponent(value)}`).join('');

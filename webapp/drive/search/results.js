@@ -19,8 +19,11 @@ export async function search(accountLoaded) {
   if (query.folder) {
     await accountLoaded; // the name of an encrypted folder must not be sent
   }
-  const view = { title: query.text ? `Results for “${query.text}”` : 'Search', isOrdered: true,
-    column: { title: 'Location', text: locationOf } };
+  const view = {
+    title: query.text ? `Results for “${query.text}”` : 'Search',
+    isOrdered: true,
+    column: { title: 'Location', text: locationOf },
+  };
   try {
     return { ...view, ...results(query, await loadPages(query)) };
   } catch (failure) {
@@ -39,13 +42,19 @@ function results(query, pages) {
     extended = { hash: queryHash(query), pageCount: pages.length + 1, loadedPages: [...pages] };
     reload(items.at(-1)?.key);
   };
-  return { items, showMore: Next ? showMore : null,
-    about: [isIndexing && 'Some files are still being indexed, so words in them are not found yet.',
-      pages.some((page) => !page.IsComplete) && 'There may be more. Add words or filters to find them.']
+  return {
+    items,
+    showMore: Next ? showMore : null,
+    about: [
+      isIndexing && 'Some files are still being indexed, so words in them are not found yet.',
+      pages.some((page) => !page.IsComplete) && 'There may be more. Add words or filters to find them.',
+    ]
       .filter(Boolean).join(' ') || null,
     retry: isIndexing && button('Search again', () => reload()),
-    empty: pages.length > 0 ? ['search', 'Nothing found', advice(query, Contents)]
-      : ['search', 'Search all files', 'Type some words, or choose a filter.'] };
+    empty: pages.length > 0
+      ? ['search', 'Nothing found', advice(query, Contents)]
+      : ['search', 'Search all files', 'Type some words, or choose a filter.'],
+  };
 }
 
 const reload = (focusedKey) => dispatchEvent(new CustomEvent('fileschange', { detail: focusedKey }));
@@ -75,7 +84,10 @@ function itemsOf(pages) {
 }
 
 function advice(query, contents) {
-  return [hasFilters(query) ? 'Try fewer filters or other words.' : 'Try fewer or other words.',
-    contents === 'off' && 'This drive searches only names.', 'The trash is not searched.',
-    topFolders().some(isEncrypted) && 'Neither are encrypted files.'].filter(Boolean).join(' ');
+  return [
+    hasFilters(query) ? 'Try fewer filters or other words.' : 'Try fewer or other words.',
+    contents === 'off' && 'This drive searches only names.',
+    'The trash is not searched.',
+    topFolders().some(isEncrypted) && 'Neither are encrypted files.',
+  ].filter(Boolean).join(' ');
 }

@@ -1,7 +1,10 @@
 // Tells the kind of a file from its media type and its name. Clients send many types for the same kind, or none.
 
 const TEXT_TYPE = /^(text\/(?!html|rtf)|application\/(json|xml|(x-)?(yaml|sh|shellscript|javascript)|sql|toml)\b)/i;
-/** The first row that matches applies. Each has a kind, a pattern for types, and extensions. */
+/**
+ * The first row that matches applies. Each has a kind, a pattern for types, and extensions.
+ * @type {[string, RegExp, string][]}
+ */
 const KINDS = [
   ['video', /^video\//i, 'mp4 m4v mov webm'],
   ['audio', /^audio\//i, 'mp3 m4a ogg flac wav'],
@@ -9,8 +12,11 @@ const KINDS = [
   ['pdf', /^application\/pdf\b/i, 'pdf'],
   ['markdown', /^text\/(x-(web-)?)?markdown\b/i, 'md markdown'],
   ['table', /^text\/(csv|tab-separated-values)\b/i, 'csv tsv'],
-  ['office', /^application\/vnd\.(openxmlformats-officedocument|oasis\.opendocument)\./i,
-    'docx docm xlsx xlsm pptx pptm odt ods odp'],
+  [
+    'office',
+    /^application\/vnd\.(openxmlformats-officedocument|oasis\.opendocument)\./i,
+    'docx docm xlsx xlsm pptx pptm odt ods odp',
+  ],
   ['text', TEXT_TYPE, 'txt log json xml yml yaml toml ini conf properties sql sh py java js css go rs c h'],
 ];
 

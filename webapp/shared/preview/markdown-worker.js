@@ -12,8 +12,8 @@ let depth = 0;
 
 const literal = (text) => text.replaceAll('&', '&amp;');
 const container = (tag) => ({ tokens }) => element(tag, convert(tokens));
-const row = (tag, cells) => element('tr',
-  cells.map(({ tokens, align }) => element(tag, convert(tokens), { 'data-align': align })));
+const row = (tag, cells) =>
+  element('tr', cells.map(({ tokens, align }) => element(tag, convert(tokens), { 'data-align': align })));
 
 /** Tokens of other types, such as blank lines, show nothing. */
 const CONVERTERS = {
@@ -32,8 +32,8 @@ const CONVERTERS = {
   code: ({ text }) => element('pre', [literal(text)]),
   heading: (token) => container(`h${Math.min(token.depth + 1, LOWEST_HEADING)}`)(token), // the page has the h1
   list: ({ ordered, start, items }) => element(ordered ? 'ol' : 'ul', convert(items), { start: ordered && start }),
-  table: ({ header, rows }) => element('table',
-    [element('thead', [row('th', header)]), element('tbody', rows.map((cells) => row('td', cells)))]),
+  table: ({ header, rows }) =>
+    element('table', [element('thead', [row('th', header)]), element('tbody', rows.map((cells) => row('td', cells)))]),
   link: ({ href, tokens }) => element('a', convert(tokens), { href: href.length > MAX_ADDRESS_LENGTH ? '' : href }),
   // Loading a picture would tell its server who reads the file.
   image: ({ text }) => element('span', [text ? `Picture: ${text}` : 'Picture'], { class: 'left-out' }),

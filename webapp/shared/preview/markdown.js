@@ -32,13 +32,15 @@ function build(node) {
     return decodeEntities(node);
   }
   const children = node.children.map(build);
-  return node.tag === 'a' ? link(decodeEntities(node.attributes.href), children)
+  return node.tag === 'a'
+    ? link(decodeEntities(node.attributes.href), children)
     : el(node.tag, node.attributes, children);
 }
 
 /** A relative address would lead to a page of this site, and not to the file that the author meant. */
 const link = (href, children) => (SAFE_ADDRESS.test(href)
-  ? el('a', { href, target: '_blank', rel: 'noopener noreferrer nofollow' }, children) : el('span', {}, children));
+  ? el('a', { href, target: '_blank', rel: 'noopener noreferrer nofollow' }, children)
+  : el('span', {}, children));
 
 /** The browser has the table of entities. It gets only what matches ENTITY, which cannot be a tag. */
 const decodeEntities = (text) => text.replace(ENTITY, (entity) => {

@@ -10,8 +10,10 @@ const UNCOMMON_FORMAT = /[./](hei[cf]|tiff?)$/i; // a type or a name; only Safar
 
 export const video = (file, signal) => player('video', file, signal);
 
-export const audio = async (file, signal) => [el('div', { class: 'cover' }, icon('music')),
-  await player('audio', file, signal)];
+export const audio = async (file, signal) => [
+  el('div', { class: 'cover' }, icon('music')),
+  await player('audio', file, signal),
+];
 
 export async function picture(file, signal) {
   const isUncommon = UNCOMMON_FORMAT.test(file.MediaType) || UNCOMMON_FORMAT.test(file.Name);
@@ -34,6 +36,11 @@ const original = async (file, signal) => image(file, await plainUrl(file, signal
 
 const image = (file, src) => el('img', { alt: file.Name, src, draggable: 'false' });
 
-const player = async (tag, file, signal) => el(tag,
-  { controls: true, preload: 'metadata', playsinline: true, 'aria-label': file.Name,
-    src: await plainUrl(file, signal) });
+const player = async (tag, file, signal) =>
+  el(tag, {
+    controls: true,
+    preload: 'metadata',
+    playsinline: true,
+    'aria-label': file.Name,
+    src: await plainUrl(file, signal),
+  });

@@ -18,6 +18,8 @@ export async function office(file, signal) {
   if (SPREADSHEET.test(file.Name)) {
     return limitedTable(text.split('\n').map((line) => line.split('\t')), { isCut, hasTitles: false });
   }
-  return [sheet('div', 'office', text),
-    isCut ? cutNote() : el('p', {}, 'This is only the text, without layout and pictures.')];
+  return [
+    sheet('div', 'office', text),
+    isCut ? cutNote() : el('p', {}, 'This is only the text, without layout and pictures.'),
+  ];
 }

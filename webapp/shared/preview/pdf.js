@@ -20,8 +20,12 @@ export async function pdf(file, signal) {
 
 /** A form that replaces itself with the elements that `open` returns for the right password. */
 function passwordForm(open) {
-  const input = field('This PDF needs a password', { name: 'pdf-password', type: 'password', required: true,
-    autocomplete: 'off' }, 'The password stays in your browser.');
+  const input = field('This PDF needs a password', {
+    name: 'pdf-password',
+    type: 'password',
+    required: true,
+    autocomplete: 'off',
+  }, 'The password stays in your browser.');
   const card = el('div', { class: 'card pdf-password' }, form([input], [submit('Open')], async () => {
     const [frame, buttons] = await open(input.control.value).catch((failure) => {
       throw needsPassword(failure) ? new Error('That is not the password. Try again.') : failure;
@@ -37,13 +41,22 @@ async function pdfPages(url, password, signal) {
   const pdfjs = await import(`${LIBRARY}pdf.mjs`);
   signal.throwIfAborted();
   pdfjs.GlobalWorkerOptions.workerSrc = `${LIBRARY}pdf.worker.mjs`;
-  const loading = pdfjs.getDocument({ url, password, httpHeaders: csrfHeader(),
-    disableAutoFetch: true, disableStream: true,
-    standardFontDataUrl: `${LIBRARY}standard_fonts/`, cMapUrl: `${LIBRARY}cmaps/`, wasmUrl: `${LIBRARY}wasm/`,
-    isEvalSupported: false, useWasm: false }); // the Content-Security-Policy forbids both
+  const loading = pdfjs.getDocument({
+    url,
+    password,
+    httpHeaders: csrfHeader(),
+    disableAutoFetch: true,
+    disableStream: true,
+    standardFontDataUrl: `${LIBRARY}standard_fonts/`,
+    cMapUrl: `${LIBRARY}cmaps/`,
+    wasmUrl: `${LIBRARY}wasm/`,
+    isEvalSupported: false,
+    useWasm: false,
+  }); // the Content-Security-Policy forbids both
   signal.addEventListener('abort', () => loading.destroy());
   const opened = await loading.promise;
   const { width, height } = (await opened.getPage(1)).getViewport({ scale: 1 });
+  /** @type {Element[]} */
   const sheets = Array.from({ length: Math.min(opened.numPages, MAX_PAGES) },
     (_, index) => el('div', { role: 'group', 'aria-label': `Page ${index + 1} of ${opened.numPages}` }));
   const observer = new IntersectionObserver((changes) => changes.forEach(({ target, isIntersecting }) => {
@@ -64,7 +77,7 @@ async function pdfPages(url, password, signal) {
       sheets.forEach((sheet) => observer.observe(sheet));
     }
   });
-  pages.style.setProperty('--shape', width / height);
+  pages.style.setProperty('--shape', String(width / height));
   resizes.observe(pages);
   signal.addEventListener('abort', () => [observer, resizes].forEach((one) => one.disconnect()));
   return pages;

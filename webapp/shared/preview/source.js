@@ -12,9 +12,10 @@ export class NoPreview extends Error {}
 export const withQuery = (url, query) => `${url}${url.includes('?') ? '&' : '?'}${query}`;
 
 /** Resolves with the address of the plain bytes of a file. */
-export const plainUrl = async (file, signal) => file.url ?? file.load(signal).catch((failure) => {
-  throw new NoPreview(failure.message);
-});
+export const plainUrl = async (file, signal) =>
+  file.url ?? file.load(signal).catch((failure) => {
+    throw new NoPreview(failure.message);
+  });
 
 /** Resolves with the server's answer to `query` about a file. Sends nothing about an encrypted file. */
 export async function converted(file, query, signal) {

@@ -22,8 +22,10 @@ export function limitedTable(data, { isCut, hasTitles }) {
   const widest = Math.max(1, ...complete.map((row) => row.length));
   const width = Math.min(widest, MAX_COLUMNS);
   const rows = complete.slice(0, MAX_CELLS / width);
-  return [sheet('div', 'cells', hasTitles ? draw(rows.slice(1), width, rows[0]) : draw(rows, width)),
-    (isCut || rows.length < data.length || width < widest) && cutNote()];
+  return [
+    sheet('div', 'cells', hasTitles ? draw(rows.slice(1), width, rows[0]) : draw(rows, width)),
+    (isCut || rows.length < data.length || width < widest) && cutNote(),
+  ];
 }
 
 function draw(rows, width, titles) {
@@ -35,6 +37,7 @@ function draw(rows, width, titles) {
 }
 
 /** The library is not a module. */
-const loadLibrary = () => globalThis.Papa ?? new Promise((resolve, reject) => {
-  document.head.append(el('script', { src: LIBRARY, load: () => resolve(globalThis.Papa), error: reject }));
-});
+const loadLibrary = () =>
+  globalThis.Papa ?? new Promise((resolve, reject) => {
+    document.head.append(el('script', { src: LIBRARY, load: () => resolve(globalThis.Papa), error: reject }));
+  });

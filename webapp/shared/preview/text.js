@@ -10,8 +10,8 @@ const BYTE_ORDER_MARKS = { 'utf-8': [0xef, 0xbb, 0xbf], 'utf-16le': [0xff, 0xfe]
 export const cutNote = () => el('p', {}, 'This is only the beginning. Download the file to read all of it.');
 
 /** An element that scrolls, also by keyboard. */
-export const sheet = (tag, kind, content) => el(tag,
-  { class: `text-sheet ${kind}`, tabindex: 0, role: 'region', 'aria-label': 'Text of the file' }, content);
+export const sheet = (tag, kind, content) =>
+  el(tag, { class: `text-sheet ${kind}`, tabindex: 0, role: 'region', 'aria-label': 'Text of the file' }, content);
 
 export async function plainText(file, signal) {
   const { text, isCut } = await readStart(file, MAX_BYTES, signal);

@@ -28,10 +28,22 @@ export function zoomable(content, label) {
       frame.scrollBy(-event.movementX, -event.movementY);
     }
   };
-  const step = (sign, name, by) => el('button', { type: 'button', class: 'button only', title: name,
-    'aria-label': name, click: () => zoom(level + by) }, sign);
+  const step = (sign, name, by) =>
+    el('button', {
+      type: 'button',
+      class: 'button only',
+      title: name,
+      'aria-label': name,
+      click: () => zoom(level + by),
+    }, sign);
   const factor = el('output', {}, '100 %');
-  const frame = el('div', { class: 'zoom-frame', tabindex: 0, role: 'region', 'aria-label': label, pointermove: drag,
-    dblclick: (event) => zoom(level > 0 ? 0 : 2, event) }, content);
+  const frame = el('div', {
+    class: 'zoom-frame',
+    tabindex: 0,
+    role: 'region',
+    'aria-label': label,
+    pointermove: drag,
+    dblclick: (event) => zoom(level > 0 ? 0 : 2, event),
+  }, content);
   return [frame, el('div', { class: 'zoom-buttons' }, step('−', 'Zoom out', -1), factor, step('+', 'Zoom in', 1))];
 }

@@ -6,10 +6,15 @@ export const UNREADABLE = 'The browser cannot read this. Choose it again.';
 
 /** A hidden input whose click opens the browser's dialog. Calls `receive` with {path, file} for each chosen file. */
 export function fileInput(attributes, receive) {
-  return el('input', { type: 'file', hidden: true, ...attributes, change: ({ target }) => {
-    receive(Array.from(target.files, (file) => ({ path: file.webkitRelativePath || file.name, file })));
-    target.value = ''; // so that the same file can be chosen again
-  } });
+  return el('input', {
+    type: 'file',
+    hidden: true,
+    ...attributes,
+    change: ({ target }) => {
+      receive(Array.from(target.files, (file) => ({ path: file.webkitRelativePath || file.name, file })));
+      target.value = ''; // so that the same file can be chosen again
+    },
+  });
 }
 
 /**

@@ -78,7 +78,7 @@ export class FileUpload {
     this.#isResumable = this.#target.mayResume && this.#file.size > MAX_SINGLE_REQUEST_BYTES;
     for (let isStored = false; !isStored;) {
       isStored = await this.#write().then(() => true, (refusal) => this.#adapt(refusal))
-        .catch((problem) => this.#backOff(problem));
+        .catch((problem) => this.#backOff(problem)) === true;
     }
     if (this.#uploaded?.key) {
       terminate(this.#uploaded.url);
@@ -90,15 +90,19 @@ export class FileUpload {
     if (this.path.endsWith('/')) {
       return this.#send('PUT', '');
     }
-    const headers = { 'Content-Type': file.type || 'application/octet-stream', ...dateHeader(this.#item.file),
-      ...(this.#tag ? { 'If-Match': this.#tag } : { 'If-None-Match': '*' }) };
+    const headers = {
+      'Content-Type': file.type || 'application/octet-stream',
+      ...dateHeader(this.#item.file),
+      ...(this.#tag ? { 'If-Match': this.#tag } : { 'If-None-Match': '*' }),
+    };
     // a refusal that comes before the body is sent can look like a broken connection
     if (file.size > MAX_SINGLE_REQUEST_BYTES || this.#failures > 0) {
       await this.#send('PUT', `?check&size=${file.size}`, headers);
     }
     if (!this.#isResumable) {
-      return this.#send('PUT', '', headers, file instanceof Blob ? file : await file.slice(),
-        { progress: (done) => this.#onProgress({ done, waiting: null }) });
+      return this.#send('PUT', '', headers, file instanceof Blob ? file : await file.slice(), {
+        progress: (done) => this.#onProgress({ done, waiting: null }),
+      });
     }
     this.#uploaded ??= await this.#sendResumably();
     const { object, key } = this.#uploaded;
@@ -154,8 +158,10 @@ export class FileUpload {
     }
     await requireReadable(this.#item.file);
     const delay = retryDelay(++this.#failures, problem.seconds);
-    this.#onProgress({ done: this.#uploaded?.offset ?? 0,
-      waiting: { reason: problem.message, until: Date.now() + delay } });
+    this.#onProgress({
+      done: this.#uploaded?.offset ?? 0,
+      waiting: { reason: problem.message, until: Date.now() + delay },
+    });
     await this.#gate.wait(delay, new Promise((resolve) => {
       addEventListener('online', resolve, { once: true });
     }));
@@ -168,8 +174,10 @@ export class FileUpload {
   async #send(method, query, headers = {}, body = null, options = {}) {
     const url = this.#target.url + encodePath(await this.#storedPath(this.path)) + query;
     const sender = this.#target.sender && { 'Apidrive-Sender': encodeURIComponent(this.#target.sender) };
-    const request = await transmit(method, url, { Accept: 'application/json', ...sender, ...headers }, body,
-      { signal: this.#gate.signal, ...options });
+    const request = await transmit(method, url, { Accept: 'application/json', ...sender, ...headers }, body, {
+      signal: this.#gate.signal,
+      ...options,
+    });
     if (TRANSIENT.includes(request.status)) {
       throw new TransientError(request.status === 429 ? 'the server is busy' : 'the server is not available',
         retryAfter(request));

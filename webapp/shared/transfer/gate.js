@@ -36,7 +36,12 @@ export class Gate {
     this.#abort.signal.throwIfAborted();
   }
 
-  /** Waits for the given time or until `early` resolves; throws if the transfer is cancelled. */
+  /**
+   * Waits for the given time or until `early` resolves; throws if the transfer is cancelled.
+   * @param {number} milliseconds
+   * @param {Promise<unknown>} [early]
+   * @returns {Promise<void>}
+   */
   wait(milliseconds, early = new Promise(() => {})) {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(resolve, milliseconds);

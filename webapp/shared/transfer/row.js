@@ -34,19 +34,31 @@ export class Row {
 
   /** Shows a transfer that starts now. The buttons call its pause, resume and cancel methods. */
   run(transfer) {
-    const cancel = { label: 'Cancel', icon: 'remove', act: () => {
-      transfer.cancel();
-      this.remove();
-    } };
-    const resume = { label: 'Resume', icon: 'resume', act: () => {
-      transfer.resume();
-      busy();
-    } };
-    const pause = { label: 'Pause', icon: 'pause', act: () => {
-      transfer.pause();
-      this.#pause();
-      this.actions(resume, cancel);
-    } };
+    const cancel = {
+      label: 'Cancel',
+      icon: 'remove',
+      act: () => {
+        transfer.cancel();
+        this.remove();
+      },
+    };
+    const resume = {
+      label: 'Resume',
+      icon: 'resume',
+      act: () => {
+        transfer.resume();
+        busy();
+      },
+    };
+    const pause = {
+      label: 'Pause',
+      icon: 'pause',
+      act: () => {
+        transfer.pause();
+        this.#pause();
+        this.actions(resume, cancel);
+      },
+    };
     const busy = () => {
       this.#rate.reset();
       this.#showProgress();
@@ -119,6 +131,7 @@ export class Row {
   remove() {
     clearInterval(this.#countdown);
     const hadFocus = this.root.contains(document.activeElement);
+    /** @type {HTMLElement} */
     const next = this.root.nextElementSibling?.querySelector('.actions > *') ?? document.querySelector('main button');
     this.root.remove();
     if (hadFocus) {
@@ -154,7 +167,7 @@ export class Row {
     if (icon) {
       element.title = label;
     }
-    if (href) {
+    if (element instanceof HTMLAnchorElement) {
       element.href = href;
       element.download = download;
     } else {

@@ -42,8 +42,10 @@ export function fetchStatus(url, signal) {
 
 /** Sends a part at `offset` and returns the new status. Calls `progress` with the bytes of the part sent so far. */
 export function send(url, offset, part, signal, progress) {
-  return exchange('PATCH', url, { 'Content-Type': 'application/offset+octet-stream', 'Upload-Offset': offset }, part,
-    { signal, progress });
+  return exchange('PATCH', url, { 'Content-Type': 'application/offset+octet-stream', 'Upload-Offset': offset }, part, {
+    signal,
+    progress,
+  });
 }
 
 /** Cancels an upload. Errors are ignored, because the node expires the upload anyway. */
@@ -59,6 +61,12 @@ async function exchange(method, url, headers, body, options) {
 /**
  * Sends a request with XMLHttpRequest, because fetch does not report upload progress. Returns the answered request;
  * throws TransientError if there is no answer. `workMs` is extra time that the server may need.
+ * @param {string} method
+ * @param {string} url
+ * @param {Record<string, string | number>} headers
+ * @param {Blob | null} body
+ * @param {{signal: AbortSignal, progress?: (sentBytes: number) => unknown, workMs?: number}} options
+ * @returns {Promise<XMLHttpRequest>}
  */
 export function transmit(method, url, headers, body, { signal, progress, workMs = 0 }) {
   return new Promise((resolve, reject) => {
@@ -83,10 +91,14 @@ export function transmit(method, url, headers, body, { signal, progress, workMs 
       progress?.(loaded);
     };
     request.onload = ended(() => resolve(request));
-    request.onabort = ended(() => reject(signal?.aborted ? signal.reason
-      : new TransientError('the server does not answer')));
+    request.onabort = ended(() =>
+      reject(signal?.aborted
+        ? signal.reason
+        : new TransientError('the server does not answer'))
+    );
     request.onerror = ended(() =>
-      reject(new TransientError(navigator.onLine ? 'the server does not answer' : 'this device is offline')));
+      reject(new TransientError(navigator.onLine ? 'the server does not answer' : 'this device is offline'))
+    );
     signal?.addEventListener('abort', stop);
     resetTimer();
     request.send(body);
@@ -104,11 +116,17 @@ function parseResponse(request, url, isPart) {
   const status = request.status;
   if (status >= 200 && status < 300) {
     const here = new URL(field('Location') ?? url, UPLOADS);
-    return { url: here.pathname, offset: Number(field('Upload-Offset')), until: Date.parse(field('Upload-Expires')),
-      object: field('Object-Location'), key: field('Apidrive-Key') };
+    return {
+      url: here.pathname,
+      offset: Number(field('Upload-Offset')),
+      until: Date.parse(field('Upload-Expires')),
+      object: field('Object-Location'),
+      key: field('Apidrive-Key'),
+    };
   }
   const isOurs = (field('Content-Type') ?? '').includes('problem+json');
-  const reason = isOurs && request.responseText ? JSON.parse(request.responseText).detail
+  const reason = isOurs && request.responseText
+    ? JSON.parse(request.responseText).detail
     : request.statusText || 'no reason given';
   if (status === 401) {
     throw new SignedOut();

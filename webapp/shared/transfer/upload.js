@@ -21,7 +21,9 @@ export async function requireReadable(file) {
     await (await file.slice(0, 1)).arrayBuffer();
   } catch (cause) {
     throw new Failure(
-      'This cannot be read: it is a folder, or the file was changed or moved. Choose the file again.', { cause });
+      'This cannot be read: it is a folder, or the file was changed or moved. Choose the file again.',
+      { cause },
+    );
   }
 }
 
@@ -83,7 +85,8 @@ export class Upload {
   }
 
   async #attempt() {
-    let status = this.#url ? await fetchStatus(this.#url, this.#signal())
+    let status = this.#url
+      ? await fetchStatus(this.#url, this.#signal())
       : await create(this.file, this.#options, this.#signal());
     this.#url = status.url;
     for (;;) {
@@ -114,8 +117,9 @@ export class Upload {
     if (problem instanceof Gone && this.#url) {
       forget(this.#key);
       this.#url = null; // start again at the first byte
-      await this.#backOff(new TransientError('the server no longer has the first part',
-        this.#failures === 0 ? 0 : undefined));
+      await this.#backOff(
+        new TransientError('the server no longer has the first part', this.#failures === 0 ? 0 : undefined),
+      );
       return;
     }
     if (problem instanceof TooLarge && this.#partSize > MIN_PART_BYTES) {
@@ -124,7 +128,8 @@ export class Upload {
     }
     if (problem instanceof TooLarge) {
       throw new Failure(
-        'A proxy in front of the server refuses requests of 1 MiB. Ask its administrator to allow 64 MiB.');
+        'A proxy in front of the server refuses requests of 1 MiB. Ask its administrator to allow 64 MiB.',
+      );
     }
     if (!(problem instanceof TransientError)) {
       throw problem;

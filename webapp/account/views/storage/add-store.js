@@ -22,9 +22,11 @@ const columns = (...fields) => el('div', { class: 'columns' }, fields);
 const KINDS = {
   s3: {
     example: 'My bucket',
-    address: () => [text('Endpoint', 'Url', { type: 'url', placeholder: 'https://s3.eu-west-1.amazonaws.com' }),
+    address: () => [
+      text('Endpoint', 'Url', { type: 'url', placeholder: 'https://s3.eu-west-1.amazonaws.com' }),
       columns(text('Bucket', 'Bucket'),
-        text('Region (optional)', 'Region', { required: false, placeholder: 'us-east-1' }))],
+        text('Region (optional)', 'Region', { required: false, placeholder: 'us-east-1' })),
+    ],
     credentials: () => columns(text('Key ID', 'AccessKey'), secret('Secret key', 'SecretKey')),
   },
   webdav: {
@@ -36,16 +38,22 @@ const KINDS = {
 
 export function addStore({ scope, providers, refresh }) {
   const dialog = openDialog(scope.IsShared ? 'Add shared storage' : 'Add storage');
-  const addCloud = (kind) => dialog.show(form([
-    text('Name in this list', 'Name', { maxlength: 64, placeholder: KINDS[kind].example }),
-    ...KINDS[kind].address(), KINDS[kind].credentials(),
-  ], [button('Back', choose), submit('Test and add')], async (values) => {
-    await send('POST', CLOUDS, { ...scope, ...values, Kind: kind, Region: values.Region || undefined });
-    dialog.close();
-    await refresh();
-  }));
-  const addAccount = (provider) => requireRecentSignIn().then(() => connect(provider, scope), ({ message }) =>
-    dialog.show(el('p', {}, sentence(message)), el('div', { class: 'buttons' }, button('Back', choose))));
+  const addCloud = (kind) =>
+    dialog.show(
+      form([
+        text('Name in this list', 'Name', { maxlength: 64, placeholder: KINDS[kind].example }),
+        ...KINDS[kind].address(),
+        KINDS[kind].credentials(),
+      ], [button('Back', choose), submit('Test and add')], async (values) => {
+        await send('POST', CLOUDS, { ...scope, ...values, Kind: kind, Region: values.Region || undefined });
+        dialog.close();
+        await refresh();
+      }),
+    );
+  const addAccount = (provider) =>
+    requireRecentSignIn().then(() => connect(provider, scope),
+      ({ message }) =>
+        dialog.show(el('p', {}, sentence(message)), el('div', { class: 'buttons' }, button('Back', choose))));
   function choose() {
     dialog.show(el('p', {}, 'Storage that you add gets only encrypted data, without file names.'),
       el('div', { class: 'kinds' },
@@ -67,36 +75,39 @@ export function reconnect({ Id, Kind, Name }, { scope, providers, refresh }) {
     return;
   }
   const dialog = openDialog(`Sign in to “${Name}” again`);
-  dialog.show(form([KINDS[Kind].credentials()], [button('Cancel', dialog.close), submit('Test and save')],
-    async (values) => {
+  dialog.show(
+    form([KINDS[Kind].credentials()], [button('Cancel', dialog.close), submit('Test and save')], async (values) => {
       await send('PUT', `${CLOUDS}/${Id}/credentials`, { ...scope, ...values });
-      dialog.show(el('p', {}, 'That works. The list shows it within a minute.'),
-        doneButton(dialog));
+      dialog.show(el('p', {}, 'That works. The list shows it within a minute.'), doneButton(dialog));
       await refresh();
-    }));
+    }),
+  );
 }
 
-const choice = (picture, label, click) => el('button', { type: 'button', class: 'choose', click },
-  iconTile(picture), el('span', { class: 'named' }, label), icon('right'));
+const choice = (picture, label, click) =>
+  el('button', { type: 'button', class: 'choose', click }, iconTile(picture), el('span', { class: 'named' }, label),
+    icon('right'));
 
 /** Goes to the provider for consent. The server sends the browser back to this page. */
 function connect({ Url }, { Space, IsShared }) {
-  const query = new URLSearchParams({ ...IsShared ? { shared: true } : { space: Space }, next: returnAddress() });
+  const query = new URLSearchParams({ ...IsShared ? { shared: 'true' } : { space: Space }, next: returnAddress() });
   rememberPlace();
   location.assign(`${Url}?${query}`);
 }
 
 /** The commands that add a computer, or why they would fail. */
 async function computer({ Space, IsShared }, back) {
-  const guide = el('p', {}, el('a', { href: `${ROOT}docs/members.html`, target: '_blank' },
-    'More about lending disk space'));
+  const guide = el('p', {},
+    el('a', { href: `${ROOT}docs/members.html`, target: '_blank' }, 'More about lending disk space'));
   const obstacle = await send('GET', drive('storage/members'))
     .then(({ IsPortOpen }) => !IsPortOpen && NO_PORT, (failure) => sentence(failure.message));
   if (obstacle) {
     return [el('p', {}, obstacle), guide, el('div', { class: 'buttons' }, button('Back', back))];
   }
-  const commands = [`apidrive login ${ROOT.replace(/\/$/, '')}`,
-    `apidrive member ${IsShared ? '--shared' : `--space ${Space}`} --size 100GB --path pieces`];
+  const commands = [
+    `apidrive login ${ROOT.replace(/\/$/, '')}`,
+    `apidrive member ${IsShared ? '--shared' : `--space ${Space}`} --size 100GB --path pieces`,
+  ];
   const copy = ({ currentTarget }) => copyWithFeedback(currentTarget, commands.join(' && '));
   return [
     el('p', {}, 'Run these commands on the computer, with the size and folder that you want to lend. Both ask for '

@@ -1,8 +1,8 @@
 // The dialog in which a person chooses where a space stores its files, and how many losses they survive.
 
-import { el } from '../../../shared/dom.js';
+import { el, find } from '../../../shared/dom.js';
 import { count, plural } from '../../../shared/format.js';
-import { button, field, form, openDialog, option, submit } from '../../../shared/forms.js';
+import { button, field, form, openDialog, option, submit, valuesOf } from '../../../shared/forms.js';
 import { send } from '../../../shared/http.js';
 
 const LOCATIONS = {
@@ -15,9 +15,10 @@ const MAX_DATA = 16;
 const MAX_PARITY = 7;
 
 /** Counts the stores that a policy with this location can use. */
-export const usableStores = (stores, location) => stores
-  .filter(({ Kind, State }) => State !== 'removing' && LOCATIONS[location].includes(Kind))
-  .length;
+export const usableStores = (stores, location) =>
+  stores
+    .filter(({ Kind, State }) => State !== 'removing' && LOCATIONS[location].includes(Kind))
+    .length;
 
 export function choosePolicy({ Policy: policy, Stores: stores }, url, refresh) {
   const dialog = openDialog('Choose where files go');
@@ -29,14 +30,20 @@ export function choosePolicy({ Policy: policy, Stores: stores }, url, refresh) {
     number('Spare pieces', 'parity', isCoded ? policy.ParityPieces : 2, 0, MAX_PARITY));
   const outcome = el('div', { class: 'outcome', role: 'status' });
   const element = form([
-    el('fieldset', {}, el('legend', {}, 'Where'), Object.entries(LOCATIONS).map(([value, { label, noun }]) => option(
-      label, { type: 'radio', name: 'location', value, checked: value === policy.Location },
-      usableStores(stores, value) > 0 ? plural(usableStores(stores, value), noun) : 'None added yet'))),
+    el('fieldset', {}, el('legend', {}, 'Where'), Object.entries(LOCATIONS).map(([value, { label, noun }]) =>
+      option(
+        label,
+        { type: 'radio', name: 'location', value, checked: value === policy.Location },
+        usableStores(stores, value) > 0 ? plural(usableStores(stores, value), noun) : 'None added yet',
+      )
+    )),
     el('fieldset', {}, el('legend', {}, 'How'),
       option('Whole copies', { type: 'radio', name: 'how', value: 'copies', checked: !isCoded }),
       option('Pieces with spares', { type: 'radio', name: 'how', value: 'pieces', checked: isCoded },
         'Erasure coding: as safe in less space, but needs more places')),
-    copies, pieces, outcome,
+    copies,
+    pieces,
+    outcome,
   ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
     const layout = layoutOf(values);
     const isSame = Object.keys(layout).every((name) => layout[name] === policy[name]);
@@ -45,20 +52,21 @@ export function choosePolicy({ Policy: policy, Stores: stores }, url, refresh) {
     await refresh();
   });
   const update = () => {
-    const wantsPieces = element.elements.how.value === 'pieces';
+    const wantsPieces = valuesOf(element).how === 'pieces';
     reveal(copies, !wantsPieces);
     reveal(pieces, wantsPieces);
     outcome.replaceChildren(...element.checkValidity()
-      ? explain(layoutOf(Object.fromEntries(new FormData(element))), stores) : []);
+      ? explain(layoutOf(valuesOf(element)), stores)
+      : []);
   };
   element.addEventListener('input', update);
   update();
   dialog.show(element);
-  element.querySelector(':checked').focus();
+  find(element, ':checked').focus();
 }
 
-const number = (label, name, value, min, max) => field(label,
-  { type: 'number', name, value, min, max, required: true });
+const number = (label, name, value, min, max) =>
+  field(label, { type: 'number', name, value, min, max, required: true });
 
 /** Hidden fields are also disabled, so that their values cannot stop the form. */
 function reveal(fields, isShown) {
@@ -68,10 +76,11 @@ function reveal(fields, isShown) {
   }
 }
 
+/** @param {Record<string, string>} values */
 const layoutOf = ({ location, how, copies, data, parity }) => ({
   Location: location,
   DataPieces: how === 'pieces' ? Number(data) : 1,
-  ParityPieces: how === 'pieces' ? Number(parity) : copies - 1,
+  ParityPieces: how === 'pieces' ? Number(parity) : Number(copies) - 1,
 });
 
 /** Says what a layout costs, which losses it survives, and whether there are enough stores for it. */
@@ -82,9 +91,11 @@ function explain({ Location: location, DataPieces: data, ParityPieces: parity },
   const spare = isChunks ? Math.min(parity, Math.max(1, usable) - 1) : parity;
   return [
     el('p', {}, el('b', {}, `10 GB of files take ${count(Math.round(100 * (data + spare) / data) / 10)} GB. `),
-      spare === 0 ? `Losing one ${noun} loses files.`
+      spare === 0
+        ? `Losing one ${noun} loses files.`
         : `They survive the loss of any ${spare === 1 ? `one ${noun}` : plural(spare, noun)}.`),
-    usable < data + parity && el('p', { class: isChunks ? null : 'error' },
+    usable < data + parity
+    && el('p', { class: isChunks ? null : 'error' },
       `This needs ${plural(data + parity, noun)}, and there ${usable === 1 ? 'is' : 'are'} ${usable || 'none'}.`,
       isChunks && ' The other copies follow when servers are added.'),
     el('small', {}, howFilesMove(location, isChunks)),
@@ -95,6 +106,7 @@ function howFilesMove(location, isChunks) {
   if (location !== 'servers') {
     return 'Uploads arrive on the servers, and move on from there. They are encrypted before they leave.';
   }
-  return isChunks ? 'Files that are on the servers already keep the copies they have.'
+  return isChunks
+    ? 'Files that are on the servers already keep the copies they have.'
     : 'New files are kept as copies at first, usually for a day.';
 }

@@ -30,7 +30,8 @@ export function spaceStorage(space, title, providers) {
     repair(status.DegradedStripes),
     status.Error && el('p', { class: 'error' }, `Moving is stuck. ${sentence(status.Error)}`),
     storeList(status.Stores, { ...owner, refresh, policy: status.Policy }),
-    hasChoice(status) && el('div', { class: 'buttons' },
+    hasChoice(status)
+    && el('div', { class: 'buttons' },
       button('Choose where files go', () => choosePolicy(status, `${url}/policy`, refresh), '', title),
       status.MayAddStores && button('Add storage', () => addStore({ ...owner, refresh }), '', title)),
   ]);
@@ -65,14 +66,15 @@ function repairProgress() {
   let peak = 0;
   return (left) => {
     peak = left === 0 ? 0 : Math.max(peak, left);
-    return left > 0 && progress(left < peak ? 'Repairing' : 'Waiting for repair', peak - left, peak,
-      `${plural(left, 'part')} of files`);
+    return left > 0
+      && progress(left < peak ? 'Repairing' : 'Waiting for repair', peak - left, peak,
+        `${plural(left, 'part')} of files`);
   };
 }
 
-const progress = (label, value, max, text) => el('div', { class: 'advance' },
-  el('p', {}, el('b', {}, label), el('span', {}, text)),
-  value > 0 && el('progress', { value, max, 'aria-label': label }));
+const progress = (label, value, max, text) =>
+  el('div', { class: 'advance' }, el('p', {}, el('b', {}, label), el('span', {}, text)),
+    value > 0 && el('progress', { value, max, 'aria-label': label }));
 
 /** Returns an element that shows `draw(answer, refresh)`, and reads `url` again for as long as it is on the page. */
 async function live(url, kind, draw) {

@@ -32,8 +32,8 @@ export function storeList(stores, owner) {
 function serversRow(servers, owner) {
   const failing = servers.filter(({ State }) => State === 'failing').length;
   return row('server', plural(servers.length, 'server'),
-    failing > 0 ? ['warn', `${failing} not reachable`] : ['good', 'Working'],
-    [`${bytes(totalBytes(servers))} stored`], null,
+    failing > 0 ? ['warn', `${failing} not reachable`] : ['good', 'Working'], [`${bytes(totalBytes(servers))} stored`],
+    null,
     failing < servers.length && button('Check', () => verify('the servers', servers, owner), 'quiet', 'the servers'));
 }
 
@@ -41,24 +41,29 @@ function storeRow(store, stores, owner) {
   const [picture, kind] = KINDS[store.Kind];
   const isOwn = owner.scope.IsShared || !store.IsShared;
   const isUnused = store.Pieces === 0 && owner.policy && usableStores([store], owner.policy.Location) === 0;
-  const facts = [isOwn ? kind : `${kind}, shared with all accounts`,
+  const facts = [
+    isOwn ? kind : `${kind}, shared with all accounts`,
     isUnused ? 'unused' : `${bytes(store.Bytes)} stored`,
-    store.Capacity !== null && `${bytes(Math.max(0, store.Capacity - store.Used))} free of ${bytes(store.Capacity)}`];
+    store.Capacity !== null && `${bytes(Math.max(0, store.Capacity - store.Used))} free of ${bytes(store.Capacity)}`,
+  ];
   const failure = store.FailingSince
     && sentence(`Since ${date(store.FailingSince)}: ${store.Error ?? 'an administrator can see why'}`);
   return row(picture, store.Name, stateOf(store), facts, failure, isOwn && [
     store.FailingSince && canReconnect(store, owner)
-      && button('Sign in again', () => reconnect(store, owner), 'quiet', store.Name),
+    && button('Sign in again', () => reconnect(store, owner), 'quiet', store.Name),
     store.State === 'working' && store.Pieces > 0
-      && button('Check', () => verify(`“${store.Name}”`, [store], owner), 'quiet', store.Name),
-    store.State !== 'removing' && iconButton('delete', 'Remove', store.Name, () => remove(store, stores, owner))]);
+    && button('Check', () => verify(`“${store.Name}”`, [store], owner), 'quiet', store.Name),
+    store.State !== 'removing' && iconButton('delete', 'Remove', store.Name, () => remove(store, stores, owner)),
+  ]);
 }
 
-const row = (picture, name, [kind, state], facts, failure, actions) => el('li', {}, iconTile(picture),
-  el('div', {}, el('p', {}, el('b', {}, name), el('span', { class: `badge ${kind}` }, state)),
-    el('small', {}, facts.filter(Boolean).join(' · ')), failure && el('small', { class: 'error' }, failure)),
-  el('div', { class: 'actions' }, actions));
+const row = (picture, name, [kind, state], facts, failure, actions) =>
+  el('li', {}, iconTile(picture),
+    el('div', {}, el('p', {}, el('b', {}, name), el('span', { class: `badge ${kind}` }, state)),
+      el('small', {}, facts.filter(Boolean).join(' · ')), failure && el('small', { class: 'error' }, failure)),
+    el('div', { class: 'actions' }, actions));
 
+/** @returns {[string, string]} the CSS class and the text of a badge */
 function stateOf({ State, Capacity, Used }) {
   if (State !== 'working') {
     return State === 'failing' ? ['warn', 'Not working'] : ['', 'Being removed'];
@@ -88,9 +93,13 @@ function remove(store, stores, { url, policy, refresh }) {
   const rest = stores.filter((other) => other !== store);
   const isNeeded = policy && usableStores([store], policy.Location) > 0
     && usableStores(rest, policy.Location) < policy.DataPieces + policy.ParityPieces;
-  const text = [store.Pieces > 0 ? `Its ${bytes(store.Bytes)} move to other storage first. If you can, keep it `
-    + 'working until it disappears from this list.' : 'It holds no files.',
-  isNeeded && 'Too little storage is left without it: add more, or choose another place for your files.'];
+  const text = [
+    store.Pieces > 0
+      ? `Its ${bytes(store.Bytes)} move to other storage first. If you can, keep it `
+        + 'working until it disappears from this list.'
+      : 'It holds no files.',
+    isNeeded && 'Too little storage is left without it: add more, or choose another place for your files.',
+  ];
   confirmAction(`Remove “${store.Name}”?`, text.filter(Boolean).join(' '), 'Remove',
     () => send('DELETE', `${url}/${store.Id}`).then(refresh));
 }

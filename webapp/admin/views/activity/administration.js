@@ -13,20 +13,26 @@ export const administration = {
     const rows = await api.get(`audit?limit=${ROWS}`);
     const box = card('');
     let isLast = rows.length < ROWS;
-    const draw = () => box.replaceChildren(
-      table('Audit log', [
-        { title: 'When', kind: 'nowrap', cell: (row) => loggedAt(row.At) },
-        { title: 'Who', cell: (row) => row.Actor },
-        { title: 'From', kind: 'mono', cell: (row) => row.Client?.replace(/\/32$/, '') ?? 'this machine' },
-        { title: 'Action', cell: (row) => row.Action },
-        { title: 'Subject', kind: 'mono', cell: (row) => row.Subject },
-        { title: 'Server', has: (row) => row.Server, cell: (row) => host(row.Server) },
-        { title: 'Outcome',
-          cell: (row) => (/^(done|begun)$/.test(row.Outcome) ? row.Outcome
-            : el('span', { class: 'pill bad' }, row.Outcome)) },
-      ], rows, 'The audit log is empty.'),
-      isLast ? ''
-        : el('div', { class: 'row end' }, el('button', { class: 'quiet', type: 'button', click: more }, 'Older')));
+    const draw = () =>
+      box.replaceChildren(
+        table('Audit log', [
+          { title: 'When', kind: 'nowrap', cell: (row) => loggedAt(row.At) },
+          { title: 'Who', cell: (row) => row.Actor },
+          { title: 'From', kind: 'mono', cell: (row) => row.Client?.replace(/\/32$/, '') ?? 'this machine' },
+          { title: 'Action', cell: (row) => row.Action },
+          { title: 'Subject', kind: 'mono', cell: (row) => row.Subject },
+          { title: 'Server', has: (row) => row.Server, cell: (row) => host(row.Server) },
+          {
+            title: 'Outcome',
+            cell: (row) => (/^(done|begun)$/.test(row.Outcome)
+              ? row.Outcome
+              : el('span', { class: 'pill bad' }, row.Outcome)),
+          },
+        ], rows, 'The audit log is empty.'),
+        isLast
+          ? ''
+          : el('div', { class: 'row end' }, el('button', { class: 'quiet', type: 'button', click: more }, 'Older')),
+      );
     const more = () => attempt(async () => {
       const older = await api.get(`audit?limit=${ROWS}&before=${rows.at(-1).Number}`);
       isLast = older.length < ROWS;

@@ -22,18 +22,26 @@ export async function showFolder(view, { attempt, place }) {
     ? nameCell(fileTile(Name), Name, `${bytes(Size)}, ${date(ModifiedAt)}`, 'folded')
     : nameCell(folderTile(), el('a', { href: link([...names, Name.slice(0, -1)]) }, Name.slice(0, -1))));
   const load = async (pages) => {
-    const { Time, Entries, Next } =
-      await api.get(`restore-points/${point}/files?${new URLSearchParams({ path: folder, from: pages.at(-1) })}`);
+    const { Time, Entries, Next } = await api.get(
+      `restore-points/${point}/files?${new URLSearchParams({ path: folder, from: pages.at(-1) })}`,
+    );
     time.textContent = `As it was on ${at(Time)}`;
     box.replaceChildren(table('Files', [
       { title: 'Name', kind: 'name', cell: nameOf },
       { title: 'Size', kind: 'number spread', has: isFile, cell: ({ Size }) => bytes(Size) },
       { title: 'Changed', kind: 'nowrap spread', has: isFile, cell: ({ ModifiedAt }) => date(ModifiedAt) },
-      { title: 'Actions', spoken: true, kind: 'actions',
-        cell: ({ Name }) => button('Bring back', () => bringBack(point, folder, Name), 'small', Name) },
-    ], Entries, 'This folder was empty.'), pages.length === 1 && Next === null ? '' : el('div', { class: 'row end' },
-      pages.length > 1 && button('Previous', () => attempt(() => load(pages.slice(0, -1)))),
-      Next !== null && button('Next', () => attempt(() => load([...pages, Next])))));
+      {
+        title: 'Actions',
+        spoken: true,
+        kind: 'actions',
+        cell: ({ Name }) => button('Bring back', () => bringBack(point, folder, Name), 'small', Name),
+      },
+    ], Entries, 'This folder was empty.'),
+      pages.length === 1 && Next === null
+        ? ''
+        : el('div', { class: 'row end' },
+          pages.length > 1 && button('Previous', () => attempt(() => load(pages.slice(0, -1)))),
+          Next !== null && button('Next', () => attempt(() => load([...pages, Next])))));
   };
   view.replaceChildren(el('div', { class: 'head' }, crumbs(names), time), box);
   await load(['']);
@@ -41,8 +49,8 @@ export async function showFolder(view, { attempt, place }) {
 
 function crumbs(names) {
   const titles = [`Restore point ${names[0]}`, ...names.slice(1)];
-  return el('nav', { class: 'crumbs', 'aria-label': 'Folder' }, el('ol', {},
-    el('li', {}, el('a', { href: '#backups' }, 'Backups')),
-    titles.slice(0, -1).map((title, i) => el('li', {}, el('a', { href: link(names.slice(0, i + 1)) }, title))),
-    el('li', {}, el('h1', {}, titles.at(-1)))));
+  return el('nav', { class: 'crumbs', 'aria-label': 'Folder' },
+    el('ol', {}, el('li', {}, el('a', { href: '#backups' }, 'Backups')),
+      titles.slice(0, -1).map((title, i) => el('li', {}, el('a', { href: link(names.slice(0, i + 1)) }, title))),
+      el('li', {}, el('h1', {}, titles.at(-1)))));
 }

@@ -12,8 +12,12 @@ const CONFIRM_CHARS = 8; // characters of an id that must be typed to block it
 export const chunks = {
   title: 'Chunks',
   async show(view, { attempt, notify }) {
-    const search = el('input', { type: 'search', placeholder: 'the beginning of an id', spellcheck: 'false',
-      autocomplete: 'off' });
+    const search = el('input', {
+      type: 'search',
+      placeholder: 'the beginning of an id',
+      spellcheck: 'false',
+      autocomplete: 'off',
+    });
     const box = card('');
     const blocked = card('Blocked chunks');
     let pages = [''];
@@ -25,23 +29,45 @@ export const chunks = {
       });
       box.replaceChildren(
         table('Chunks', [
-          { title: 'Id', kind: 'mono nowrap',
-            cell: (row) => el('a',
-              { href: `../api/drive/chunk/${row.Id}`, download: row.Id, title: `SHA-256 ${row.Sha256}` }, row.Id) },
+          {
+            title: 'Id',
+            kind: 'mono nowrap',
+            cell: (row) =>
+              el('a', { href: `../api/drive/chunk/${row.Id}`, download: row.Id, title: `SHA-256 ${row.Sha256}` },
+                row.Id),
+          },
           { title: 'Size', kind: 'number', cell: (row) => bytes(row.Size) },
           { title: 'Kept', kind: 'nowrap', cell: retention },
-          { title: 'Stored', kind: 'nowrap',
-            cell: (row) => el('span', { title: at(row.StoredAt) }, ago(row.StoredAt)) },
+          {
+            title: 'Stored',
+            kind: 'nowrap',
+            cell: (row) => el('span', { title: at(row.StoredAt) }, ago(row.StoredAt)),
+          },
           { title: 'Last checked', kind: 'nowrap', cell: lastCheck },
-          { title: 'Actions', spoken: true, kind: 'actions', cell: (row) => rowMenu(row.Id, [
-            ...(row.Pinned ? [] : [['Renew', () => renew(row)]]),
-            row.Blocked ? ['Unblock', () => unblock(row.Id)] : ['Block', () => block(row.Id)]]) },
+          {
+            title: 'Actions',
+            spoken: true,
+            kind: 'actions',
+            cell: (row) => rowMenu(row.Id, [
+              ...(row.Pinned ? [] : [['Renew', () => renew(row)]]),
+              row.Blocked ? ['Unblock', () => unblock(row.Id)] : ['Block', () => block(row.Id)],
+            ]),
+          },
         ], found.Chunks, search.value ? 'No chunk id starts with this text.' : 'This server has no chunks yet.'),
         el('div', { class: 'row end', hidden: pages.length === 1 && found.Next === null },
-          el('button', { class: 'quiet', type: 'button', disabled: pages.length === 1,
-            click: turnPage(() => pages.pop()) }, 'Previous'),
-          el('button', { class: 'quiet', type: 'button', disabled: found.Next === null,
-            click: turnPage(() => pages.push(found.Next)) }, 'Next')));
+          el('button', {
+            class: 'quiet',
+            type: 'button',
+            disabled: pages.length === 1,
+            click: turnPage(() => pages.pop()),
+          }, 'Previous'),
+          el('button', {
+            class: 'quiet',
+            type: 'button',
+            disabled: found.Next === null,
+            click: turnPage(() => pages.push(found.Next)),
+          }, 'Next')),
+      );
     };
     const renew = (row) => attempt(async () => {
       const renewed = await api.post(`chunks/${row.Id}/renew`);
@@ -49,17 +75,22 @@ export const chunks = {
       notify(`${row.Id} is kept until ${at(renewed.ExpiresAt)}.`);
     });
     const block = async (id) => {
-      if (await confirmByTyping({
-        title: 'Block this chunk?', button: 'Block', word: id.slice(0, CONFIRM_CHARS),
-        text: `No server will store or serve ${id} any more, and files that contain it cannot be read. `
-          + 'Its bytes are deleted tomorrow; until then you can unblock it without loss.',
-      })) {
+      if (
+        await confirmByTyping({
+          title: 'Block this chunk?',
+          button: 'Block',
+          word: id.slice(0, CONFIRM_CHARS),
+          text: `No server will store or serve ${id} any more, and files that contain it cannot be read. `
+            + 'Its bytes are deleted tomorrow; until then you can unblock it without loss.',
+        })
+      ) {
         await change(() => api.put(`blocks/${id}`), `${id} is blocked.`);
       }
     };
     const unblock = (id) => change(() => api.remove(`blocks/${id}`), `${id} is unblocked.`);
-    const unblockButton = (id) => el('button', { class: 'small quiet', type: 'button', 'aria-label': `Unblock ${id}`,
-      click: () => unblock(id) }, 'Unblock');
+    const unblockButton = (id) =>
+      el('button', { class: 'small quiet', type: 'button', 'aria-label': `Unblock ${id}`, click: () => unblock(id) },
+        'Unblock');
     const change = (action, message) => attempt(async () => {
       await action();
       await Promise.all([load(), loadBlocked()]);
@@ -67,13 +98,21 @@ export const chunks = {
     });
     const loadBlocked = async (after = '') => {
       const found = await api.get(`blocks?limit=${ROWS}&after=${after}`);
-      const id = el('input', { type: 'text', required: true, placeholder: 'the whole id', spellcheck: 'false',
-        autocomplete: 'off' });
+      const id = el('input', {
+        type: 'text',
+        required: true,
+        placeholder: 'the whole id',
+        spellcheck: 'false',
+        autocomplete: 'off',
+      });
       blocked.replaceChildren(el('h2', {}, 'Blocked chunks'),
-        el('form', { class: 'row', submit: (event) => {
-          event.preventDefault();
-          block(id.value.trim());
-        } }, el('label', {}, 'Block a chunk, or an object by its root', id),
+        el('form', {
+          class: 'row',
+          submit: (event) => {
+            event.preventDefault();
+            block(id.value.trim());
+          },
+        }, el('label', {}, 'Block a chunk, or an object by its root', id),
           el('button', { class: 'quiet danger', type: 'submit' }, 'Block')),
         table('Blocked chunks', [
           { title: 'Id', kind: 'mono nowrap', cell: (row) => row.Id },
@@ -81,16 +120,22 @@ export const chunks = {
           { title: 'Bytes', kind: 'nowrap', cell: (row) => (row.HasBytes ? 'deleted after a day' : 'deleted') },
           { title: 'Actions', spoken: true, kind: 'nowrap', cell: (row) => unblockButton(row.Id) },
         ], found.Blocks, 'No chunk is blocked.'),
-        found.Next === null ? '' : el('div', { class: 'row end' },
-          el('button', { class: 'quiet', type: 'button',
-            click: () => attempt(() => loadBlocked(found.Next)) }, 'Next')));
+        found.Next === null
+          ? ''
+          : el('div', { class: 'row end' },
+            el('button', { class: 'quiet', type: 'button', click: () => attempt(() => loadBlocked(found.Next)) },
+              'Next')));
     };
     view.replaceChildren(intro('The chunks on this server, sorted by id.'),
-      card('', el('form', { class: 'row', role: 'search', submit: (event) => {
-        event.preventDefault();
-        pages = [''];
-        attempt(load);
-      } }, el('label', {}, 'Search by id', search), el('button', { type: 'submit' }, 'Search'))), box, blocked);
+      card('', el('form', {
+        class: 'row',
+        role: 'search',
+        submit: (event) => {
+          event.preventDefault();
+          pages = [''];
+          attempt(load);
+        },
+      }, el('label', {}, 'Search by id', search), el('button', { type: 'submit' }, 'Search'))), box, blocked);
     await Promise.all([load(), loadBlocked()]);
   },
 };

@@ -9,8 +9,12 @@ export const clients = {
   title: 'Clients',
   async show(view, { attempt, notify, reload }) {
     const [found, strangers] = await Promise.all([api.get('clients'), strangersCard({ attempt, notify, reload })]);
-    const client = el('input', { required: true, placeholder: '192.0.2.7 or 2001:db8::7', spellcheck: 'false',
-      autocomplete: 'off' });
+    const client = el('input', {
+      required: true,
+      placeholder: '192.0.2.7 or 2001:db8::7',
+      spellcheck: 'false',
+      autocomplete: 'off',
+    });
     const chunks = el('input', { type: 'number', min: 0, step: 1, placeholder: 'empty for no limit' });
     const set = async (event) => {
       event.preventDefault();
@@ -33,27 +37,48 @@ export const clients = {
       card('Top clients',
         el('p', { class: 'hint' },
           `In the period of ${formatPeriod(found.PeriodSeconds)} that began ${at(found.PeriodStart)}.`),
-        el('p', { class: 'hint' }, found.DefaultLimit === null ? 'Addresses are not limited, except for those below.'
-        : `An address may store ${count(found.DefaultLimit)} chunks per period, unless it has a limit of its own. `
-          + `An IPv6 /64 network counts as one address.`),
-      table('Clients', [
-        { title: 'Address', kind: 'mono', cell: (row) => row.Client },
-        { title: 'Chunks stored', kind: 'number', cell: (row) => count(row.Chunks) },
-        { title: 'Limit', kind: 'number', cell: (row) => (row.Limit === null ? 'none' : count(row.Limit)) },
-        { title: 'Kind of limit', spoken: true,
-          cell: (row) => (row.HasOwnLimit ? el('span', { class: 'pill warm' }, 'custom') : '') },
-        { title: 'Actions', spoken: true, cell: (row) => [
-          el('button', { class: 'small quiet', type: 'button', 'aria-label': `Set a limit for ${row.Client}`,
-            click: () => {
-              client.value = row.Client;
-              chunks.focus();
-            } }, 'Set limit'), ' ',
-          row.HasOwnLimit
-            ? el('button', { class: 'small quiet', type: 'button', 'aria-label': `Clear the limit of ${row.Client}`,
-              click: () => clear(row) }, 'Use default') : null] },
-      ], found.Clients, 'No client has stored anything in this period.')),
-      card('Set a limit', el('form', { class: 'row', submit: set }, el('label', {}, 'Address', client),
-        el('label', {}, 'Chunks per period', chunks), el('button', { type: 'submit' }, 'Set'))));
+        el('p', { class: 'hint' }, found.DefaultLimit === null
+          ? 'Addresses are not limited, except for those below.'
+          : `An address may store ${count(found.DefaultLimit)} chunks per period, unless it has a limit of its own. `
+            + `An IPv6 /64 network counts as one address.`),
+        table('Clients', [
+          { title: 'Address', kind: 'mono', cell: (row) => row.Client },
+          { title: 'Chunks stored', kind: 'number', cell: (row) => count(row.Chunks) },
+          { title: 'Limit', kind: 'number', cell: (row) => (row.Limit === null ? 'none' : count(row.Limit)) },
+          {
+            title: 'Kind of limit',
+            spoken: true,
+            cell: (row) => (row.HasOwnLimit ? el('span', { class: 'pill warm' }, 'custom') : ''),
+          },
+          {
+            title: 'Actions',
+            spoken: true,
+            cell: (row) => [
+              el('button', {
+                class: 'small quiet',
+                type: 'button',
+                'aria-label': `Set a limit for ${row.Client}`,
+                click: () => {
+                  client.value = row.Client;
+                  chunks.focus();
+                },
+              }, 'Set limit'),
+              ' ',
+              row.HasOwnLimit
+                ? el('button', {
+                  class: 'small quiet',
+                  type: 'button',
+                  'aria-label': `Clear the limit of ${row.Client}`,
+                  click: () => clear(row),
+                }, 'Use default')
+                : null,
+            ],
+          },
+        ], found.Clients, 'No client has stored anything in this period.')),
+      card('Set a limit',
+        el('form', { class: 'row', submit: set }, el('label', {}, 'Address', client),
+          el('label', {}, 'Chunks per period', chunks), el('button', { type: 'submit' }, 'Set'))),
+    );
   },
 };
 

@@ -15,39 +15,51 @@ export const database = {
       intro(`The database of this server runs on PostgreSQL ${found.Version}.`),
       el('div', { class: 'grid wide' },
         card('Server',
-          facts([['Size of this database', bytes(found.Bytes)],
+          facts([
+            ['Size of this database', bytes(found.Bytes)],
             ['Started', `${at(found.StartedAt)} (${ago(found.StartedAt)})`],
-          ['Role', found.Standby ? el('span', { class: 'pill warm' }, 'standby') : 'primary'],
-          ['synchronous_commit', safe(found.SynchronousCommit !== 'off', found.SynchronousCommit)],
-          ['fsync', safe(found.Fsync === 'on', found.Fsync)]])),
-        card('Connections', el('p', { class: 'hint' },
-          `${count(connected)} to this database, at most ${count(found.MaxConnections)} to the server`),
-          table('Connections', [{ title: 'Program', cell: (row) => row.Program || 'unnamed' },
+            ['Role', found.Standby ? el('span', { class: 'pill warm' }, 'standby') : 'primary'],
+            ['synchronous_commit', safe(found.SynchronousCommit !== 'off', found.SynchronousCommit)],
+            ['fsync', safe(found.Fsync === 'on', found.Fsync)],
+          ])),
+        card('Connections',
+          el('p', { class: 'hint' },
+            `${count(connected)} to this database, at most ${count(found.MaxConnections)} to the server`),
+          table('Connections', [
+            { title: 'Program', cell: (row) => row.Program || 'unnamed' },
             { title: 'State', cell: (row) => row.State },
-            { title: 'Count', kind: 'number', cell: (row) => count(row.Count) }], found.Connections, 'None.'))),
+            { title: 'Count', kind: 'number', cell: (row) => count(row.Count) },
+          ], found.Connections, 'None.'))),
       card('Expiry partitions', filled.length > 0 && table('Expiry partitions', [
         { title: 'Table', kind: 'mono', cell: (row) => row.Name },
         { title: 'Chunks expire from', kind: 'nowrap', cell: (row) => (row.StartsAt ? at(row.StartsAt) : 'never') },
         { title: 'until', kind: 'nowrap', has: (row) => row.EndsAt, cell: (row) => at(row.EndsAt) },
         { title: 'Size', kind: 'number', cell: (row) => bytes(row.Bytes) },
         { title: 'Rows (estimate)', kind: 'number', has: (row) => row.Rows, cell: (row) => count(row.Rows) },
-        { title: 'State', spoken: true,
-          cell: (row) => (row.EndsAt && new Date(row.EndsAt) < Date.now()
-            ? el('span', { class: 'pill warm' }, 'expired') : '') },
+        {
+          title: 'State',
+          spoken: true,
+          cell: (row) => (row.EndsAt && new Date(row.EndsAt).getTime() < Date.now()
+            ? el('span', { class: 'pill warm' }, 'expired')
+            : ''),
+        },
       ], filled),
-      empty > 0 && el('p', { class: 'hint' }, `${plural(empty, 'partition is', 'partitions are')} empty.`)),
+        empty > 0 && el('p', { class: 'hint' }, `${plural(empty, 'partition is', 'partitions are')} empty.`)),
       tableCard('Running statements', [
         { title: 'Statement', kind: 'sql mono', cell: (row) => row.Sql },
         { title: 'Duration', kind: 'number', cell: (row) => ms(row.Ms) },
         { title: 'Waiting for', cell: (row) => row.WaitsFor || '–' },
       ], found.Running),
       slowest(found.Slowest),
-      el('div', { class: 'row end' }, el('button', { type: 'button', class: 'quiet', click: reload }, 'Refresh')));
+      el('div', { class: 'row end' }, el('button', { type: 'button', class: 'quiet', click: reload }, 'Refresh')),
+    );
   },
 };
 
-const safe = (isSafe, text) =>
-  (isSafe ? text : el('span', { class: 'pill bad' }, `${text}: a crash may lose acknowledged writes`));
+const safe = (
+  isSafe,
+  text,
+) => (isSafe ? text : el('span', { class: 'pill bad' }, `${text}: a crash may lose acknowledged writes`));
 
 function slowest(statements) {
   if (statements === null) {

@@ -17,16 +17,33 @@ export const jobs = {
       box.replaceChildren(table('Jobs', [
         { title: 'Job', cell: (job) => [el('strong', {}, job.Name), el('p', { class: 'hint' }, job.Description)] },
         { title: 'State', cell: state },
-        { title: 'Last run', kind: 'nowrap', has: (job) => job.RunsHere && job.LastRun,
-          cell: (job) => el('span', { title: at(job.LastRun) }, `${ago(job.LastRun)}, ${ms(job.LastMs)}`) },
-        { title: 'Next run', kind: 'nowrap', has: (job) => job.RunsHere,
-          cell: (job) => el('span', { title: at(job.NextRun) }, job.Running ? 'now' : ago(job.NextRun)) },
-        { title: 'Steps', kind: 'number', has: (job) => job.RunsHere && job.Steps,
-          cell: (job) => count(job.Steps) },
+        {
+          title: 'Last run',
+          kind: 'nowrap',
+          has: (job) => job.RunsHere && job.LastRun,
+          cell: (job) => el('span', { title: at(job.LastRun) }, `${ago(job.LastRun)}, ${ms(job.LastMs)}`),
+        },
+        {
+          title: 'Next run',
+          kind: 'nowrap',
+          has: (job) => job.RunsHere,
+          cell: (job) => el('span', { title: at(job.NextRun) }, job.Running ? 'now' : ago(job.NextRun)),
+        },
+        { title: 'Steps', kind: 'number', has: (job) => job.RunsHere && job.Steps, cell: (job) => count(job.Steps) },
         { title: 'Failures', kind: 'number', has: (job) => job.Failures, cell: (job) => count(job.Failures) },
-        { title: 'Actions', spoken: true, kind: 'actions', has: (job) => job.RunsHere,
-          cell: (job) => el('button', { class: 'small quiet', type: 'button', 'aria-label': `Run ${job.Name} now`,
-            click: () => run(job) }, 'Run now') },
+        {
+          title: 'Actions',
+          spoken: true,
+          kind: 'actions',
+          has: (job) => job.RunsHere,
+          cell: (job) =>
+            el('button', {
+              class: 'small quiet',
+              type: 'button',
+              'aria-label': `Run ${job.Name} now`,
+              click: () => run(job),
+            }, 'Run now'),
+        },
       ], list, 'There are no jobs.'));
     };
     const run = (job) => attempt(() => runJob(job, { notify }).then(refresh));
@@ -50,10 +67,12 @@ function state(job) {
   }
   if (job.Progress) {
     const { Done, All, Units } = job.Progress;
-    return [el('span', { class: 'pill' }, 'running'),
+    return [
+      el('span', { class: 'pill' }, 'running'),
       el('progress', { max: All || 1, value: Done, 'aria-label': `${job.Name}: progress` }),
       el('p', { class: 'hint' },
-        Units === 'percent' ? `${count(Done)} %` : `${count(Done)} of ${count(All)} ${Units}`)];
+        Units === 'percent' ? `${count(Done)} %` : `${count(Done)} of ${count(All)} ${Units}`),
+    ];
   }
   if (job.StepsInARow) {
     return el('span', { class: 'pill' }, `running, ${count(job.StepsInARow)} steps`);

@@ -1,6 +1,7 @@
 // Counts the copies of an object's chunks, one batch at a time.
 
 import * as api from '../../api.js';
+import { targetOf } from '../../../shared/dom.js';
 import { card, el, table } from '../../dom.js';
 import { morphChildren } from '../../morph.js';
 import { count, percent, plural } from '../../format.js';
@@ -27,15 +28,20 @@ export function copies(object, attempt, isShown) {
     }
     draw(counts, known, false);
   });
-  const draw = (counts, known, isCounting) => morphChildren(box, [
-    isCounting || counts.counted < object.Chunks ? el('div', { class: 'row' },
-      el('progress', { max: object.Chunks, value: counts.counted, 'aria-label': 'Chunks counted' }),
-      el('p', { class: 'hint' }, `${count(counts.counted)} of ${count(object.Chunks)} chunks`),
-      el('button', { class: 'small quiet', type: 'button', 'data-do': isCounting ? 'stop' : 'run' },
-        isCounting ? 'Stop' : 'Count all')) : null,
-    ...(counts.counted === 0 ? [] : [verdict(counts, object), ...tables(counts, known)])]
-    .filter((part) => part !== null));
-  box.addEventListener('click', ({ target }) => {
+  const draw = (counts, known, isCounting) =>
+    morphChildren(box, [
+      isCounting || counts.counted < object.Chunks
+        ? el('div', { class: 'row' },
+          el('progress', { max: object.Chunks, value: counts.counted, 'aria-label': 'Chunks counted' }),
+          el('p', { class: 'hint' }, `${count(counts.counted)} of ${count(object.Chunks)} chunks`),
+          el('button', { class: 'small quiet', type: 'button', 'data-do': isCounting ? 'stop' : 'run' },
+            isCounting ? 'Stop' : 'Count all'))
+        : null,
+      ...(counts.counted === 0 ? [] : [verdict(counts, object), ...tables(counts, known)]),
+    ]
+      .filter((part) => part !== null));
+  box.addEventListener('click', (event) => {
+    const target = targetOf(event);
     if (target.dataset.do === 'stop') {
       isRunning = false;
     } else if (target.dataset.do === 'run') {
@@ -60,7 +66,8 @@ function add(counts, answer) {
 function verdict(counts, object) {
   const min = Math.min(...counts.copies.keys());
   const wanted = Math.min(object.Wanted, counts.servers.size + counts.silent.size);
-  const text = min > 0 ? `Every chunk has ${plural(min, 'copy', 'copies')} or more`
+  const text = min > 0
+    ? `Every chunk has ${plural(min, 'copy', 'copies')} or more`
     : plural(counts.copies.get(0), 'chunk has no copy on its assigned servers',
       'chunks have no copy on their assigned servers');
   const warning = min < wanted ? 'warm' : '';
@@ -77,8 +84,11 @@ function tables({ counted, copies: all, servers, silent }, known) {
     ], [...all].sort(([one], [other]) => one - other), ''),
     table('Servers that store it', [
       { title: 'Server', kind: 'words', cell: ([id]) => serverName(id) },
-      { title: 'Chunks', kind: 'number',
-        cell: ([, chunks]) => (chunks === null ? el('span', { class: 'pill bad' }, 'no answer') : count(chunks)) },
+      {
+        title: 'Chunks',
+        kind: 'number',
+        cell: ([, chunks]) => (chunks === null ? el('span', { class: 'pill bad' }, 'no answer') : count(chunks)),
+      },
     ], [...servers, ...[...silent].filter((id) => !servers.has(id)).map((id) => [id, null])],
       'No server stores any of it.'))];
 }

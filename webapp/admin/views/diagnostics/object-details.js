@@ -22,25 +22,31 @@ export async function objectDetails(id, { attempt, notify, close, isShown }) {
       });
     }
   };
-  const drop = () => act({
-    title: 'Delete all uploads of these bytes?', button: 'Delete',
-    text: `All reachable servers will delete ${name}. Files with the same bytes stay: delete them under “Files”.`,
-  }, () => api.remove(`objects/${object.Root}`), `${name} is deleted. Files with the same bytes stay.`);
-  const block = () => act({
-    title: 'Block these bytes?', button: 'Block',
-    text: `${name} and all files with the same bytes can no longer be opened or stored. `
-      + 'If you unblock its root under Diagnostics › Chunks within a day, nothing is lost.',
-  }, () => api.put(`blocks/${object.Root}`), `${name} is blocked.`);
+  const drop = () =>
+    act({
+      title: 'Delete all uploads of these bytes?',
+      button: 'Delete',
+      text: `All reachable servers will delete ${name}. Files with the same bytes stay: delete them under “Files”.`,
+    }, () => api.remove(`objects/${object.Root}`), `${name} is deleted. Files with the same bytes stay.`);
+  const block = () =>
+    act({
+      title: 'Block these bytes?',
+      button: 'Block',
+      text: `${name} and all files with the same bytes can no longer be opened or stored. `
+        + 'If you unblock its root under Diagnostics › Chunks within a day, nothing is lost.',
+    }, () => api.put(`blocks/${object.Root}`), `${name} is blocked.`);
   return el('div', {},
     card(object.FileName ?? 'Contents of a file',
-      facts([['Size', `${bytes(object.Size)}${object.Size < 1000 ? '' : ` (${count(object.Size)} bytes)`}`],
-        ['Type', object.MediaType], ['Kept', retention(object)],
+      facts([
+        ['Size', `${bytes(object.Size)}${object.Size < 1000 ? '' : ` (${count(object.Size)} bytes)`}`],
+        ['Type', object.MediaType],
+        ['Kept', retention(object)],
         ...[['Id (root)', object.Root], ['SHA-1', object.Sha1], ['SHA-256', object.Sha256], ['SHA-512', object.Sha512]]
-          .filter(([, value]) => value).map(([term, value]) => [term, el('span', { class: 'mono' }, value)])]),
+          .filter(([, value]) => value).map(([term, value]) => [term, el('span', { class: 'mono' }, value)]),
+      ]),
       el('p', { class: 'hint' }, '“Delete” removes the uploads; files in folders stay. '
         + '“Block” makes both unreadable.'),
-      el('div', { class: 'row end' },
-        el('a', { class: 'button', href: `../view/#${object.Root}` }, 'Open'),
+      el('div', { class: 'row end' }, el('a', { class: 'button', href: `../view/#${object.Root}` }, 'Open'),
         el('a', { class: 'button', href: `${address}?download` }, 'Download'),
         el('button', { class: 'quiet danger', type: 'button', click: block }, 'Block'),
         el('button', { class: 'quiet danger', type: 'button', click: drop }, 'Delete'))),

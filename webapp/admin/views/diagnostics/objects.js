@@ -6,8 +6,13 @@ import { objectDetails } from './object-details.js';
 export const objects = {
   title: 'Objects',
   async show(view, { attempt, notify, place, reload }) {
-    const id = el('input', { type: 'search', required: true, spellcheck: 'false', autocomplete: 'off',
-      value: decodeURIComponent(place) });
+    const id = el('input', {
+      type: 'search',
+      required: true,
+      spellcheck: 'false',
+      autocomplete: 'off',
+      value: decodeURIComponent(place),
+    });
     const box = el('div', {});
     const search = (event) => {
       event.preventDefault();
@@ -23,11 +28,12 @@ export const objects = {
       id.value = '';
       box.replaceChildren();
     };
-    view.replaceChildren(intro('An object is the content of a file or of an upload, on any server.'), card('',
-      el('form', { class: 'row', role: 'search', submit: search },
-        el('label', {}, 'Root or hash', id), el('button', { type: 'submit' }, 'Find')),
-      el('p', { class: 'hint' }, 'Find it by its root, SHA-1, SHA-256 or SHA-512. To find a file by its name, open ',
-        el('a', { href: '#files' }, 'Files'), '.')), box);
+    view.replaceChildren(intro('An object is the content of a file or of an upload, on any server.'),
+      card('',
+        el('form', { class: 'row', role: 'search', submit: search }, el('label', {}, 'Root or hash', id),
+          el('button', { type: 'submit' }, 'Find')),
+        el('p', { class: 'hint' }, 'Find it by its root, SHA-1, SHA-256 or SHA-512. To find a file by its name, open ',
+          el('a', { href: '#files' }, 'Files'), '.')), box);
     if (place) {
       box.replaceChildren(await objectDetails(place, { attempt, notify, close, isShown: () => box.isConnected }));
     }

@@ -11,8 +11,14 @@ const NARROW = 32;
 const NARROW_BELOW = 560; // pixels
 const CELL = 10;
 const SIDE = CELL - 2;
-const KEYS = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: 'row up', ArrowDown: 'row down', Home: -Infinity,
-  End: Infinity };
+const KEYS = {
+  ArrowLeft: -1,
+  ArrowRight: 1,
+  ArrowUp: 'row up',
+  ArrowDown: 'row down',
+  Home: -Infinity,
+  End: Infinity,
+};
 
 export class Partitions {
   #cells = [];
@@ -45,8 +51,12 @@ export class Partitions {
   }
 
   get elements() {
-    return [this.#slider, this.#legend, this.#description,
-      el('details', {}, el('summary', {}, 'As a table'), this.#table)];
+    return [
+      this.#slider,
+      this.#legend,
+      this.#description,
+      el('details', {}, el('summary', {}, 'As a table'), this.#table),
+    ];
   }
 
   /** Counts this server's partitions and those with all possible copies. `isShort`: there are too few servers. */
@@ -54,8 +64,10 @@ export class Partitions {
     const own = this.#cells.filter((cell) => cell.complete !== null);
     const partitions = (cells) => cells.reduce((sum, cell) => sum + cell.partitions, 0);
     return {
-      all: partitions(own), complete: partitions(own.filter((cell) => cell.complete >= cell.wanted)),
-      copies: this.#copies, isShort: own.some((cell) => cell.wanted < this.#copies),
+      all: partitions(own),
+      complete: partitions(own.filter((cell) => cell.complete >= cell.wanted)),
+      copies: this.#copies,
+      isShort: own.some((cell) => cell.wanted < this.#copies),
     };
   }
 
@@ -64,7 +76,7 @@ export class Partitions {
     this.#copies = answer.Copies;
     this.#servers = servers;
     this.#cells = cells(answer);
-    this.#slider.setAttribute('aria-valuemax', this.#cells.length);
+    this.#slider.setAttribute('aria-valuemax', String(this.#cells.length));
     this.#layOut();
     this.#cells.forEach((cell, i) => {
       const { frame, level } = this.#drawn[i];
@@ -89,7 +101,7 @@ export class Partitions {
     this.#columns = columns;
     const rows = Math.ceil(this.#cells.length / columns);
     this.#picture.setAttribute('viewBox', `0 0 ${columns * CELL} ${Math.max(1, rows) * CELL}`);
-    this.#drawn = this.#cells.map((cell, i) => {
+    this.#drawn = this.#cells.map((_, i) => {
       const { frame, level } = this.#drawn[i] ?? { frame: square(), level: square() };
       const x = i % columns * CELL + 1;
       const y = Math.floor(i / columns) * CELL + 1;
@@ -130,14 +142,15 @@ export class Partitions {
       return;
     }
     this.#shown = number;
-    this.#cursor.setAttribute('x', number % this.#columns * CELL);
-    this.#cursor.setAttribute('y', Math.floor(number / this.#columns) * CELL);
+    this.#cursor.setAttribute('x', String(number % this.#columns * CELL));
+    this.#cursor.setAttribute('y', String(Math.floor(number / this.#columns) * CELL));
     const replicas = cell.replicas.map((id) => this.#describeReplica(id));
     const copies = this.#describeCopies(cell);
     morphChildren(this.#description, [
       el('p', {}, el('strong', {}, cell.title),
         ` · ids from ${cell.from}… · ${plural(cell.chunks, 'chunk', 'chunks')} here · ${copies}`),
-      el('ol', {}, ...replicas.map((text) => el('li', {}, text)))]);
+      el('ol', {}, ...replicas.map((text) => el('li', {}, text))),
+    ]);
     this.#slider.setAttribute('aria-valuenow', number + 1);
     this.#slider.setAttribute('aria-valuetext',
       `${cell.title}: ${plural(cell.chunks, 'chunk', 'chunks')} here, ${copies}. `
@@ -145,7 +158,8 @@ export class Partitions {
   }
 
   #describeCopies(cell) {
-    return cell.complete === null ? 'stored and checked by other servers'
+    return cell.complete === null
+      ? 'stored and checked by other servers'
       : `${count(cell.complete)} of ${plural(this.#copies, 'copy', 'copies')} known to be complete`;
   }
 
@@ -170,7 +184,8 @@ export class Partitions {
       groups.set(`${cell.complete} ${kind(cell)}`, group);
     }
     const sorted = [...groups.values()].sort((one, other) => (other.cell.complete ?? -1) - (one.cell.complete ?? -1));
-    const label = ({ complete }) => (complete === null ? 'on other servers'
+    const label = ({ complete }) => (complete === null
+      ? 'on other servers'
       : `${count(complete)} of ${plural(this.#copies, 'copy', 'copies')} complete`);
     morphChildren(this.#legend,
       sorted.map(({ cell, partitions }) => el('li', {}, this.#swatch(cell), `${label(cell)}: ${count(partitions)}`)));

@@ -18,7 +18,8 @@ const REASONS = {
 };
 
 /** Builds the card from the answer of `network`; nothing if no message was refused. */
-export const refusalsCard = ({ Refused }) => tableCard('Messages of other servers refused since the start', [
-  { title: 'Reason', kind: 'words', cell: ([reason]) => REASONS[reason] ?? reason },
-  { title: 'Messages', kind: 'number', cell: ([, times]) => count(times) },
-], Object.entries(Refused).filter(([, times]) => times > 0));
+export const refusalsCard = ({ Refused }) =>
+  tableCard('Messages of other servers refused since the start', [
+    { title: 'Reason', kind: 'words', cell: ([reason]) => REASONS[reason] ?? reason },
+    { title: 'Messages', kind: 'number', cell: ([, times]) => count(times) },
+  ], Object.entries(Refused).filter(([, times]) => times > 0));

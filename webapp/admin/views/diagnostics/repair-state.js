@@ -25,14 +25,19 @@ export function healing({ Heal: heal }, risk) {
     facts([
       ['Copies queued on this server', heal.Copies ? count(heal.Copies) : null],
       ['Failing', heal.Failing ? el('span', { class: 'pill bad' }, count(heal.Failing)) : null],
-      ['Only on offline servers',
-        risk.Away ? el('span', { class: 'pill bad' }, plural(risk.Away, 'chunk', 'chunks')) : null],
+      [
+        'Only on offline servers',
+        risk.Away ? el('span', { class: 'pill bad' }, plural(risk.Away, 'chunk', 'chunks')) : null,
+      ],
       ['Longest wait', heal.Copies ? span(heal.OldestSeconds) : null],
       ['Rate', heal.CopiesPerSecond < 0.01 ? null : `${rate(heal.CopiesPerSecond)} copies per second`],
       ['Time left', timeLeft(heal)],
-      ['Healed since startup',
-        heal.Healed ? `${plural(heal.Healed, 'copy', 'copies')}, ${bytes(heal.HealedBytes)}` : null],
-      ['Rate limit', `${bytes(heal.BytesPerSecond)} per second`]]),
+      [
+        'Healed since startup',
+        heal.Healed ? `${plural(heal.Healed, 'copy', 'copies')}, ${bytes(heal.HealedBytes)}` : null,
+      ],
+      ['Rate limit', `${bytes(heal.BytesPerSecond)} per second`],
+    ]),
   ];
 }
 
@@ -40,29 +45,51 @@ export function healing({ Heal: heal }, risk) {
 export function queue({ Hints, Next }, servers, own, isFirst) {
   return [
     table('Copies to be made', [
-      { title: 'Chunk', kind: 'mono nowrap',
-        cell: (task) => el('span', { title: task.Chunk }, `${task.Chunk.slice(0, ID_CHARS)}…`) },
+      {
+        title: 'Chunk',
+        kind: 'mono nowrap',
+        cell: (task) => el('span', { title: task.Chunk }, `${task.Chunk.slice(0, ID_CHARS)}…`),
+      },
       { title: 'Needed by', kind: 'nowrap', cell: (task) => serverName(task.Node, servers, own) },
       { title: 'Copies known', kind: 'number', cell: (task) => count(task.Known) },
       { title: 'Attempts', kind: 'number', cell: (task) => count(task.Attempts) },
-      { title: 'Queued', kind: 'nowrap',
-        cell: (task) => el('span', { title: at(task.CreatedAt) }, ago(task.CreatedAt)) },
-      { title: 'Next attempt', kind: 'nowrap', cell: (task) => el('span', { title: at(task.DueAt) },
-        Date.parse(task.DueAt) <= Date.now() ? 'now' : ago(task.DueAt)) },
-      { title: 'Last error', kind: 'words', cell: (task) => (task.LastError
-        ? el('span', { class: 'bad' }, withHostNames(task.LastError, servers)) : '–') },
+      {
+        title: 'Queued',
+        kind: 'nowrap',
+        cell: (task) => el('span', { title: at(task.CreatedAt) }, ago(task.CreatedAt)),
+      },
+      {
+        title: 'Next attempt',
+        kind: 'nowrap',
+        cell: (task) =>
+          el('span', { title: at(task.DueAt) }, Date.parse(task.DueAt) <= Date.now() ? 'now' : ago(task.DueAt)),
+      },
+      {
+        title: 'Last error',
+        kind: 'words',
+        cell: (task) => (task.LastError
+          ? el('span', { class: 'bad' }, withHostNames(task.LastError, servers))
+          : '–'),
+      },
     ], Hints, 'No queued copy matches.', (task) => `${task.Chunk} ${task.Node}`),
     el('div', { class: 'row end', hidden: isFirst && Next === null },
       el('button', { class: 'quiet', type: 'button', 'data-do': 'queue-first', disabled: isFirst }, 'First rows'),
-      el('button', { class: 'quiet', type: 'button', 'data-do': 'queue-next', 'data-after': Next,
-        disabled: Next === null }, 'Next rows')),
+      el('button', {
+        class: 'quiet',
+        type: 'button',
+        'data-do': 'queue-next',
+        'data-after': Next,
+        disabled: Next === null,
+      }, 'Next rows')),
   ];
 }
 
 /** Shows the result of the last sync with each server, errors first. */
 export function comparisons({ Sync: all }, job, servers, own) {
   const sorted = [...all]
-    .sort((one, other) => (other.Error !== null) - (one.Error !== null) || other.Different - one.Different);
+    .sort((one, other) =>
+      Number(other.Error !== null) - Number(one.Error !== null) || other.Different - one.Different
+    );
   return [
     progress(job, 'Compared'),
     table('Sync results', [
@@ -71,7 +98,8 @@ export function comparisons({ Sync: all }, job, servers, own) {
       { title: 'Result', kind: 'words', cell: (one) => syncResult(one, servers) },
     ], sorted.slice(0, MAX_SYNC_ROWS), 'There is no other server to compare with.', (one) => one.Id),
     sorted.length > MAX_SYNC_ROWS
-      ? el('p', { class: 'hint' }, `And ${plural(sorted.length - MAX_SYNC_ROWS, 'other', 'others')}.`) : null,
+      ? el('p', { class: 'hint' }, `And ${plural(sorted.length - MAX_SYNC_ROWS, 'other', 'others')}.`)
+      : null,
   ];
 }
 
@@ -85,11 +113,13 @@ function syncResult(sync, servers) {
 export function scrubbing({ Scrub: scrub }, job) {
   return [
     progress(job, 'Read'),
-    facts([['Verified since startup', scrub.Checked ? plural(scrub.Checked, 'chunk', 'chunks') : null],
-      ['Found damaged', scrub.Damaged ? el('span', { class: 'pill bad' }, count(scrub.Damaged)) : null]]),
+    facts([
+      ['Verified since startup', scrub.Checked ? plural(scrub.Checked, 'chunk', 'chunks') : null],
+      ['Found damaged', scrub.Damaged ? el('span', { class: 'pill bad' }, count(scrub.Damaged)) : null],
+    ]),
     el('p', { class: 'hint' },
       'Every chunk is verified every three weeks. A damaged chunk is fetched again from another server. '
-      + 'While the directory is up, a scrub that you start on a full node also verifies the pieces on all servers.'),
+        + 'While the directory is up, a scrub that you start on a full node also verifies the pieces on all servers.'),
   ];
 }
 
@@ -101,12 +131,14 @@ function progress(job, label) {
     return null;
   }
   const { Done, All, Units } = job.Progress;
-  return el('div', {}, el('progress', { max: All || 1, value: Done, 'aria-label': label }), el('p', { class: 'hint' },
-    Units === 'percent' ? `${count(Done)} % of this pass` : `${count(Done)} of ${count(All)} ${Units}`));
+  return el('div', {}, el('progress', { max: All || 1, value: Done, 'aria-label': label }),
+    el('p', { class: 'hint' },
+      Units === 'percent' ? `${count(Done)} % of this pass` : `${count(Done)} of ${count(All)} ${Units}`));
 }
 
 function serverName(id, servers, own) {
-  return id === own ? 'this server'
+  return id === own
+    ? 'this server'
     : el('span', { title: id }, servers.has(id) ? host(servers.get(id).Url) : `${id.slice(0, ID_CHARS)}…`);
 }
 

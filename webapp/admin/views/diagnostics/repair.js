@@ -22,8 +22,8 @@ export const repair = {
     const failing = el('input', { type: 'checkbox', change: () => attempt(() => turnQueue('')) });
     const { status, onEnd } = pollStatus(attempt);
     const box = { complete: el('h2'), healing: el('div'), queue: el('div'), sync: el('div'), scrub: el('div') };
-    const queueCard = card('Heal queue',
-      el('label', { class: 'check' }, failing, 'Only copies with a failed attempt'), box.queue);
+    const queueCard = card('Heal queue', el('label', { class: 'check' }, failing, 'Only copies with a failed attempt'),
+      box.queue);
     queueCard.hidden = true;
     let after = ''; // cursor into the heal queue
     let known = new Map(); // servers by their id
@@ -31,8 +31,11 @@ export const repair = {
 
     /** Reloads the values that change every second. */
     const refresh = async () => {
-      const [found, jobs, needs] = await Promise.all([api.get('network/repair'), api.get('jobs'),
-        api.get(`network/heal?limit=${ROWS}&failing=${failing.checked}&after=${after}`)]);
+      const [found, jobs, needs] = await Promise.all([
+        api.get('network/repair'),
+        api.get('jobs'),
+        api.get(`network/heal?limit=${ROWS}&failing=${failing.checked}&after=${after}`),
+      ]);
       const job = (name) => jobs.find((one) => one.Name === name);
       queueCard.hidden = found.Heal.Copies === 0 && needs.Hints.length === 0;
       morphChildren(box.healing, healing(found, risk));
@@ -43,8 +46,11 @@ export const repair = {
 
     /** Reloads the replication status, which takes the server longer to compute. */
     const refreshGrid = async () => {
-      const [all, parts, lost] = await Promise.all([fetchServers(), api.get('network/partitions'),
-        api.get('network/risk')]);
+      const [all, parts, lost] = await Promise.all([
+        fetchServers(),
+        api.get('network/partitions'),
+        api.get('network/risk'),
+      ]);
       known = new Map(all.servers.map((server) => [server.Id, server]));
       risk = lost;
       grid.draw(parts, known);
@@ -66,19 +72,20 @@ export const repair = {
       'queue-next': ({ after: from }) => turnQueue(from),
       'queue-first': () => turnQueue(''),
     });
-    const button = (action, text) => el('div', { class: 'row end' },
-      el('button', { class: 'quiet small', type: 'button', 'data-do': action }, text));
+    const button = (action, text) =>
+      el('div', { class: 'row end' }, el('button', { class: 'quiet small', type: 'button', 'data-do': action }, text));
     view.append(
       intro('How this server finds and replaces missing and damaged copies.', status),
       card('', box.complete, el('p', { class: 'hint' },
         'Chunks are grouped into partitions by the start of their id. '
-        + 'The fill level of a cell shows how many copies are known to be complete: '
-        + 'the one here, and those that matched it at the last sync. Point at a cell, or use the arrow keys.'),
-      ...grid.elements),
-      el('div', { class: 'grid wide' },
-        card('Healing', box.healing), card('Scrub', box.scrub, button('scrub', 'Scrub now'))),
+          + 'The fill level of a cell shows how many copies are known to be complete: '
+          + 'the one here, and those that matched it at the last sync. Point at a cell, or use the arrow keys.'),
+        ...grid.elements),
+      el('div', { class: 'grid wide' }, card('Healing', box.healing),
+        card('Scrub', box.scrub, button('scrub', 'Scrub now'))),
       queueCard,
-      card('Sync', box.sync, button('sync', 'Sync now')));
+      card('Sync', box.sync, button('sync', 'Sync now')),
+    );
     await attempt(refreshGrid);
     await attempt(refresh);
     const stops = [poll(refresh, POLL_MS, onEnd('often')), poll(refreshGrid, SLOW_POLL_MS, onEnd('seldom'))];

@@ -7,16 +7,25 @@ import { ms, rate } from '../../format.js';
 import { refusalsCard } from './refusals.js';
 
 const MAX_SAMPLES = 720; // samples, five seconds apart
+/** @type {[title: string, unit: string, lines: [label: string, colour: string, value: (sample) => number][]][]} */
 const CHARTS = [
   ['Chunks', 'per second', [['stored', '--accent', (s) => s.Stores], ['retrieved', '--soon', (s) => s.Retrieves]]],
-  ['Store latency', 'ms',
-    [['median', '--accent', (s) => s.StoreMs.P50], ['99th percentile', '--soon', (s) => s.StoreMs.P99]]],
-  ['Retrieve latency', 'ms',
-    [['median', '--accent', (s) => s.RetrieveMs.P50], ['99th percentile', '--soon', (s) => s.RetrieveMs.P99]]],
-  ['Queued and running', 'requests',
-    [['queued', '--accent', (s) => s.Queue], ['running', '--soon', (s) => s.InFlight]]],
-  ['Errors', 'per second',
-    [['refused (4xx)', '--soon', (s) => s.Refusals], ['failed (5xx)', '--bad', (s) => s.Failures]]],
+  ['Store latency', 'ms', [
+    ['median', '--accent', (s) => s.StoreMs.P50],
+    ['99th percentile', '--soon', (s) => s.StoreMs.P99],
+  ]],
+  ['Retrieve latency', 'ms', [
+    ['median', '--accent', (s) => s.RetrieveMs.P50],
+    ['99th percentile', '--soon', (s) => s.RetrieveMs.P99],
+  ]],
+  ['Queued and running', 'requests', [
+    ['queued', '--accent', (s) => s.Queue],
+    ['running', '--soon', (s) => s.InFlight],
+  ]],
+  ['Errors', 'per second', [
+    ['refused (4xx)', '--soon', (s) => s.Refusals],
+    ['failed (5xx)', '--bad', (s) => s.Failures],
+  ]],
 ];
 
 export const requests = {

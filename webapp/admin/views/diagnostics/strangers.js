@@ -16,7 +16,9 @@ export async function strangersCard({ attempt, notify, reload }) {
   }
   const remove = async (stored, who, path) => {
     const isConfirmed = await confirmByTyping({
-      title: `Remove all that ${who} stored?`, button: 'Remove', word: 'remove',
+      title: `Remove all that ${who} stored?`,
+      button: 'Remove',
+      word: 'remove',
       text: `${plural(stored.Files, 'file', 'files')} and ${plural(stored.Chunks, 'chunk', 'chunks')} `
         + `(${bytes(stored.Bytes)}) are deleted on all servers. They do not go to the trash. `
         + 'Data that others have also stored stays.',
@@ -26,19 +28,32 @@ export async function strangersCard({ attempt, notify, reload }) {
       notify(`All that ${who} stored is removed.`);
     }
   };
-  return card(TITLE,
-    el('p', { class: 'hint' }, limits(found)),
+  return card(TITLE, el('p', { class: 'hint' }, limits(found)),
     table(TITLE, [
       { title: 'Address', kind: 'mono', cell: (row) => row.Client },
       { title: 'Files', kind: 'number', cell: (row) => count(row.Files) },
       { title: 'Chunks', kind: 'number', cell: (row) => count(row.Chunks) },
       { title: 'Space used', kind: 'number', cell: (row) => bytes(row.Used) },
-      { title: 'Actions', spoken: true, cell: (row) => el('button', { class: 'small quiet', type: 'button',
-        'aria-label': `Remove all that ${row.Client} stored`,
-        click: () => remove(row, row.Client, `strangers/${row.Client.split('/')[0]}`) }, 'Remove') },
+      {
+        title: 'Actions',
+        spoken: true,
+        cell: (row) =>
+          el('button', {
+            class: 'small quiet',
+            type: 'button',
+            'aria-label': `Remove all that ${row.Client} stored`,
+            click: () => remove(row, row.Client, `strangers/${row.Client.split('/')[0]}`),
+          }, 'Remove'),
+      },
     ], found.Largest, 'Nothing is stored without signing in.'),
-    found.Addresses > 1 ? el('p', {}, el('button', { class: 'quiet', type: 'button',
-      click: () => remove(found, `${count(found.Addresses)} addresses`, 'strangers') }, 'Remove all')) : null);
+    found.Addresses > 1
+      ? el('p', {},
+        el('button', {
+          class: 'quiet',
+          type: 'button',
+          click: () => remove(found, `${count(found.Addresses)} addresses`, 'strangers'),
+        }, 'Remove all'))
+      : null);
 }
 
 function limits({ Used: used, Limit: limit, AddressLimit: ofAddress }) {

@@ -3,6 +3,8 @@
 import { el } from '../../dom.js';
 import { ago } from '../../format.js';
 
-export const backupLine = ({ LastGood }) => LastGood && el('p', { class: 'soft backup', 'data-key': 'backup' },
-  `Last good backup: ${ago(LastGood.Time)}, in ${LastGood.Location}. `,
-  el('a', { href: '#backups' }, 'Restore points'));
+export const backupLine = ({ LastGood }) =>
+  LastGood
+  && el('p', { class: 'soft backup', 'data-key': 'backup' },
+    `Last good backup: ${ago(LastGood.Time)}, in ${LastGood.Location}. `,
+    el('a', { href: '#backups' }, 'Restore points'));

@@ -15,8 +15,13 @@ export function serversCard(servers, directory, { attempt }) {
   return summary('Servers',
     el('button', { class: 'button', type: 'button', click: () => attempt(addServer) }, 'Add a server'),
     table('Servers', [
-      { title: 'Name', cell: ({ Url, Zone }) => el('div', { class: 'named' }, el('div', {},
-        el('a', { href: '#servers' }, host(Url)), ' ', Zone !== 'default' && el('span', { class: 'soft' }, Zone))) },
+      {
+        title: 'Name',
+        cell: ({ Url, Zone }) =>
+          el('div', { class: 'named' },
+            el('div', {}, el('a', { href: '#servers' }, host(Url)), ' ',
+              Zone !== 'default' && el('span', { class: 'soft' }, Zone))),
+      },
       { title: 'Role', has: () => servers.length > 1, cell: (server) => role(server, directory) },
       ...(servers.length > 1 ? [partColumn(directory)] : []),
       { title: 'State', cell: (server) => state(server.State) },
@@ -31,30 +36,43 @@ export function spacesCard(spaces, storage) {
     .sort((one, other) => other.size - one.size);
   const total = Math.max(sizeOf(used), storage?.UsedBytes ?? 0);
   const others = used.slice(MAX_SPACES);
-  const rest = [{ label: plural(others.length, 'other space', 'other spaces'), size: sizeOf(others) },
-    { label: 'Everything else', size: total - sizeOf(used) }].filter(({ size }) => size > 0);
-  return used.length > 0 && summary('Who uses the space', el('a', { href: '#files' }, 'All files'),
-    table('Largest spaces', [
-      { title: 'Name', cell: ({ Name, label }) =>
-        nameCell(null, label ?? el('a', { href: `#files/${encodeURIComponent(Name)}/` }, Name)) },
-      { title: 'Size', kind: 'half', cell: ({ size, Quota = null }) =>
-        meter(size, Quota ?? total, bytes(size) + (Quota === null ? '' : ` of ${bytes(Quota)}`)) },
-    ], [...used.slice(0, MAX_SPACES), ...rest], '', ({ Name, label }) => Name ?? label),
-    total > sizeOf(used) && el('p', { class: 'hint' }, REST));
+  const rest = [
+    { label: plural(others.length, 'other space', 'other spaces'), size: sizeOf(others) },
+    { label: 'Everything else', size: total - sizeOf(used) },
+  ].filter(({ size }) => size > 0);
+  return used.length > 0
+    && summary('Who uses the space', el('a', { href: '#files' }, 'All files'),
+      table('Largest spaces', [{
+        title: 'Name',
+        cell: ({ Name, label }) =>
+          nameCell(null, label ?? el('a', { href: `#files/${encodeURIComponent(Name)}/` }, Name)),
+      }, {
+        title: 'Size',
+        kind: 'half',
+        cell: ({ size, Quota = null }) =>
+          meter(size, Quota ?? total, bytes(size) + (Quota === null ? '' : ` of ${bytes(Quota)}`)),
+      }], [...used.slice(0, MAX_SPACES), ...rest], '', ({ Name, label }) => Name ?? label),
+      total > sizeOf(used) && el('p', { class: 'hint' }, REST));
 }
 
 const sizeOf = (spaces) => spaces.reduce((all, { size }) => all + size, 0);
 
 /** The latest changes of files. */
 export function activityCard(changes) {
-  return changes.length > 0 && summary('Latest activity', el('a', { href: '#activity' }, 'All activity'),
-    table('Latest changes', [
-      { title: 'File or folder', kind: 'name', cell: (change) => nameCell(null,
-        el('span', { class: 'clipped' }, change.Path.split('/').findLast(Boolean) ?? change.Space),
-        `${change.Actor}: ${actionOf(change).toLowerCase()}`) },
-      { title: 'When', kind: 'number', cell: ({ At }) => date(At) },
-    ], changes));
+  return changes.length > 0
+    && summary('Latest activity', el('a', { href: '#activity' }, 'All activity'),
+      table('Latest changes', [
+        {
+          title: 'File or folder',
+          kind: 'name',
+          cell: (change) =>
+            nameCell(null, el('span', { class: 'clipped' }, change.Path.split('/').findLast(Boolean) ?? change.Space),
+              `${change.Actor}: ${actionOf(change).toLowerCase()}`),
+        },
+        { title: 'When', kind: 'number', cell: ({ At }) => date(At) },
+      ], changes));
 }
 
-const summary = (title, action, ...children) => el('section', { class: 'card', 'data-key': title },
-  el('div', { class: 'head' }, el('h2', {}, title), action), ...children);
+const summary = (title, action, ...children) =>
+  el('section', { class: 'card', 'data-key': title }, el('div', { class: 'head' }, el('h2', {}, title), action),
+    ...children);

@@ -8,17 +8,23 @@ import { icon } from '../../icons.js';
 export function masterKeyCard({ File, IsSaved }, { reload }) {
   const confirm = () => {
     const dialog = openDialog('Is the master key saved?');
-    dialog.show(form([el('p', {}, 'Confirm only if the copy would survive the loss of all your servers.')],
-      [button('Not yet', dialog.close), submit('It is saved')], async () => {
+    dialog.show(
+      form([el('p', {}, 'Confirm only if the copy would survive the loss of all your servers.')], [
+        button('Not yet', dialog.close),
+        submit('It is saved'),
+      ], async () => {
         await api.post('master-key/saved');
         dialog.close();
         await reload();
-      }));
+      }),
+    );
   };
-  return IsSaved ? null : el('ul', { class: 'reminders', 'data-key': 'master-key', 'aria-label': 'To do' },
-    el('li', { class: 'card' }, icon('warn'),
-      el('div', {}, el('h2', {}, 'Save the master key elsewhere'),
-        el('p', {}, 'Without it, no backup can be restored. Copy the file ', el('code', {}, File),
-          ' from this server to a safe place, such as a password manager.')),
-      el('div', { class: 'remedies' }, button('I have saved it', confirm))));
+  return IsSaved
+    ? null
+    : el('ul', { class: 'reminders', 'data-key': 'master-key', 'aria-label': 'To do' },
+      el('li', { class: 'card' }, icon('warn'),
+        el('div', {}, el('h2', {}, 'Save the master key elsewhere'),
+          el('p', {}, 'Without it, no backup can be restored. Copy the file ', el('code', {}, File),
+            ' from this server to a safe place, such as a password manager.')),
+        el('div', { class: 'remedies' }, button('I have saved it', confirm))));
 }

@@ -24,7 +24,10 @@ const list = new Intl.ListFormat('en-GB');
 export function problemsOf(checks, known, tools) {
   const { directory, here, repair } = known;
   return checks.filter(({ Result }) => Result !== 'ok').map((check) => ({
-    key: check.Name, kind: check.Result === 'critical' ? 'bad' : '', title: check.Reason, text: check.Advice,
+    key: check.Name,
+    kind: check.Result === 'critical' ? 'bad' : '',
+    title: check.Reason,
+    text: check.Advice,
     note: check.Name === 'directory' ? directory && whereabouts(directory) : reporters(check),
     progress: check.Name === 'copies' && here && repair ? missingCopies(repair.Copies, here.Members)?.progress : null,
     actions: actionsOf(known, tools)[check.Name] ?? [GUIDE],
@@ -33,7 +36,9 @@ export function problemsOf(checks, known, tools) {
 
 /** The problem that the page could not get the checks. */
 export const unchecked = (error, { reload }) => ({
-  key: 'unchecked', title: 'The state of the drive is not known', text: sentence(error.message),
+  key: 'unchecked',
+  title: 'The state of the drive is not known',
+  text: sentence(error.message),
   actions: [['Try again', reload]],
 });
 
@@ -43,17 +48,23 @@ export function problemItem({ key, kind = '', title, text, note, progress, actio
       note ? el('p', { class: 'hint' }, note) : null),
     el('div', { class: 'remedies' }, progress, actions.map(([label, action]) => (typeof action === 'string'
       ? el('a', { class: 'button', 'data-key': label, href: action }, label)
-      : el('button', { class: 'button', type: 'button', 'data-key': label, click: () => attempt(action) }, label)))));
+      : el('button', { class: 'button', type: 'button', 'data-key': label, click: () => attempt(action) }, label))
+    )));
 }
 
 /** All checks with their ages, folded away. */
-export const checksCard = (checks) => el('details', { class: 'card checks', 'data-key': 'checks' },
-  el('summary', {}, 'What was checked'),
-  table('Checks', [
-    { title: 'Result', cell: ({ Result }) => el('span', { class: PILLS[Result] }, Result) },
-    { title: 'Found', kind: 'reason', cell: ({ Reason, AgeSeconds }) => el('div', {}, Reason,
-      el('span', { class: 'soft' }, AgeSeconds === 0 ? ' · now' : ` · ${span(AgeSeconds)} ago`)) },
-  ], checks, '', ({ Name }) => Name));
+export const checksCard = (checks) =>
+  el('details', { class: 'card checks', 'data-key': 'checks' }, el('summary', {}, 'What was checked'),
+    table('Checks', [
+      { title: 'Result', cell: ({ Result }) => el('span', { class: PILLS[Result] }, Result) },
+      {
+        title: 'Found',
+        kind: 'reason',
+        cell: ({ Reason, AgeSeconds }) =>
+          el('div', {}, Reason,
+            el('span', { class: 'soft' }, AgeSeconds === 0 ? ' · now' : ` · ${span(AgeSeconds)} ago`)),
+      },
+    ], checks, '', ({ Name }) => Name));
 
 /** The buttons that settle each check. */
 function actionsOf({ here, repair, servers = [] }, tools) {
@@ -61,8 +72,9 @@ function actionsOf({ here, repair, servers = [] }, tools) {
   const free = ['Free deleted files', () => freeDeleted(tools)];
   const add = ['Add a server', addServer];
   const activate = ['Make it active', () => api.put('network/state', { State: 'active' }).then(tools.reload)];
-  const confirmDate = () => api.post('clock/confirm', { Now: new Date().toISOString() })
-    .then(() => tools.notify('The drive goes by the calendar again.'));
+  const confirmDate = () =>
+    api.post('clock/confirm', { Now: new Date().toISOString() })
+      .then(() => tools.notify('The drive goes by the calendar again.'));
   return {
     directory: [['What to do', '../docs/operations.html#when-the-directory-is-away']],
     disk: [['Show files', '#files'], free],
@@ -90,6 +102,8 @@ function actionsOf({ here, repair, servers = [] }, tools) {
 const reporters = ({ Servers, Reason }) =>
   Servers.some((server) => !Reason.includes(server)) && `Reported by ${list.format(Servers)}.`;
 
-const whereabouts = ({ Hosts, Servers, DumpedAt }) => [
-  Hosts.length > 0 && `${Servers.length > 0 ? 'Its last primary' : 'Its database'}: ${list.format(Hosts)}.`,
-  DumpedAt && `Last known dump: ${ago(DumpedAt)}.`].filter(Boolean).join(' ');
+const whereabouts = ({ Hosts, Servers, DumpedAt }) =>
+  [
+    Hosts.length > 0 && `${Servers.length > 0 ? 'Its last primary' : 'Its database'}: ${list.format(Hosts)}.`,
+    DumpedAt && `Last known dump: ${ago(DumpedAt)}.`,
+  ].filter(Boolean).join(' ');

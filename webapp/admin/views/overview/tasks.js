@@ -20,7 +20,9 @@ const isNearlyFull = (used, limit) => limit > 0 && used >= NEARLY_FULL * limit;
 const fullness = (used, limit) => (used >= limit ? 'full' : 'nearly full');
 
 const setupMistake = ({ Kind, Title, Text }) => ({
-  key: `setup ${Kind}`, title: Title, text: Text,
+  key: `setup ${Kind}`,
+  title: Title,
+  text: Text,
   actions: [['What to do', '../docs/install.html#warnings-about-the-installation']],
 });
 
@@ -44,7 +46,8 @@ const manyFiles = ({ Name, FileCount, MaxFiles }) => ({
   actions: [['Raise the limit', '#settings/rules']],
 });
 
-const makeRoom = (name, tools) => (PUBLIC_SPACES.includes(name) ? ['Show files', `#files/${name}/`]
+const makeRoom = (name, tools) => (PUBLIC_SPACES.includes(name)
+  ? ['Show files', `#files/${name}/`]
   : ['Change the limit', async () => {
     const all = await api.get('accounts');
     await edit(all.find((one) => one.Name === name), all.filter((one) => !one.IsGroup), tools);

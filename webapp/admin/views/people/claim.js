@@ -24,9 +24,11 @@ export async function claimQuestion(isForAdministrator) {
     fields: [
       el('fieldset', {}, el('legend', {}, 'Who may store files without signing in?'),
         settingNote(policy, 'PublicAccess') ?? answers(policy)),
-      stored.Addresses > 0 && option('Delete what was stored without signing in',
-        { type: 'checkbox', name: 'deleteStored' }, `So far: ${describe(stored)}. You cannot undo this.`),
-      isForAdministrator && quotaField('Storage limit of further accounts and groups in GB',
+      stored.Addresses > 0
+      && option('Delete what was stored without signing in', { type: 'checkbox', name: 'deleteStored' },
+        `So far: ${describe(stored)}. You cannot undo this.`),
+      isForAdministrator
+      && quotaField('Storage limit of further accounts and groups in GB',
         policy.DefaultQuota ?? suggestedQuota(TotalBytes),
         `Without a limit, one account can fill all ${bytes(TotalBytes)}. You can change each limit under People.`),
     ],

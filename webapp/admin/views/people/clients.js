@@ -10,8 +10,11 @@ const key = (label) => ({ label, verb: 'Revoke', effect: 'Programs that use it a
 // In the order of the list.
 const KINDS = {
   device: { label: 'Device', verb: 'Disconnect', effect: 'It stops syncing. The files that it has stay on it.' },
-  wipe: { label: 'Disconnected, not erased yet', verb: 'Do not erase',
-    effect: 'It stays disconnected, and keeps the files that it has.' },
+  wipe: {
+    label: 'Disconnected, not erased yet',
+    verb: 'Do not erase',
+    effect: 'It stays disconnected, and keeps the files that it has.',
+  },
   'app-password': key('App password'),
   'access-key': key('Access key'),
   token: key('Token'),
@@ -27,10 +30,11 @@ export async function showClients({ Name, DisplayName }) {
   function draw(clients) {
     const rows = Object.keys(KINDS).flatMap((kind) => clients.filter(({ Kind }) => Kind === kind))
       .map((client) => clientRow(client, `${path}/${client.Id}`, refresh));
-    dialog.show(rows.length > 0 ? el('ul', { class: 'invited clients' }, rows)
+    dialog.show(rows.length > 0
+      ? el('ul', { class: 'invited clients' }, rows)
       : el('p', {}, 'No device, key or session uses this account.'),
-    el('p', {}, el('a', { href: '../docs/stolen-laptop.html', target: '_blank' }, 'If a laptop was stolen')),
-    doneButton(dialog));
+      el('p', {}, el('a', { href: '../docs/stolen-laptop.html', target: '_blank' }, 'If a laptop was stolen')),
+      doneButton(dialog));
   }
   draw(first);
 }

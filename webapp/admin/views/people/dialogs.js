@@ -17,13 +17,17 @@ export const titleOf = (account) => account.DisplayName || account.Name;
 
 export function createGroup(accounts, { attempt, reload }) {
   const dialog = openDialog('New group');
-  dialog.show(form([nameField('Name'), membersField(NO_MEMBERS, accounts)],
-    [button('Cancel', dialog.close), submit('Create group')], async (values) => {
+  dialog.show(
+    form([nameField('Name'), membersField(NO_MEMBERS, accounts)], [
+      button('Cancel', dialog.close),
+      submit('Create group'),
+    ], async (values) => {
       await api.post('accounts', { Name: values.name, IsGroup: true })
         .catch(withMessages({ 409: 'This name is taken. Choose another one.' }));
       dialog.close();
       await attempt(() => saveMembers({ Name: values.name, ...NO_MEMBERS }, accounts, values).finally(reload));
-    }));
+    }),
+  );
 }
 
 export async function edit(account, accounts, tools) {
@@ -35,35 +39,42 @@ export async function edit(account, accounts, tools) {
     dialog.close();
     tools.attempt(() => action(account, tools));
   };
-  const outside = space.Outside > 0 && button('Delete what is stored elsewhere', instead(removeOutside),
-    'quiet danger');
-  const places = own !== null && [['files', 'Open files'], ['trash', 'Open trash']].map(([view, text]) =>
-    el('a', { class: 'button', href: `../drive/#${view}/${account.Name}` }, text));
+  const outside = space.Outside > 0
+    && button('Delete what is stored elsewhere', instead(removeOutside), 'quiet danger');
+  const places = own !== null
+    && [['files', 'Open files'], ['trash', 'Open trash']].map(([view, text]) =>
+      el('a', { class: 'button', href: `../drive/#${view}/${account.Name}` }, text)
+    );
   dialog.show(usage(space, places && el('span', { class: 'row' }, places)), form([
     el('div', { class: 'columns' }, displayNameField(account.DisplayName),
       quotaField('Storage limit in GB', space.Quota)),
     !account.IsGroup && emailField('E-mail address (optional)', { value: account.Email }),
-    account.IsGroup ? membersField(account, accounts) : el('div', {},
-      administratorOption({ checked: account.IsAdministrator, disabled }),
-      !account.LockedAt && option('Disabled',
-        { type: 'checkbox', name: 'disabled', checked: account.IsDisabled, disabled },
-        'Cannot sign in, and their links stop. Nothing is deleted.')),
-    !account.IsGroup && el('div', { class: 'row' },
-      isPerson && button('Devices, keys and sessions', instead(showClients)),
+    account.IsGroup
+      ? membersField(account, accounts)
+      : el('div', {}, administratorOption({ checked: account.IsAdministrator, disabled }),
+        !account.LockedAt
+          && option('Disabled', { type: 'checkbox', name: 'disabled', checked: account.IsDisabled, disabled },
+            'Cannot sign in, and their links stop. Nothing is deleted.')),
+    !account.IsGroup
+    && el('div', { class: 'row' }, isPerson && button('Devices, keys and sessions', instead(showClients)),
       account.HasSecondFactor && button('Remove second factor', instead(removeFactor))),
     outside && el('p', {}, outside),
-    !account.IsGroup && el('fieldset', {}, el('legend', {}, 'After a break-in'), el('div', { class: 'row' },
-      !disabled && (account.LockedAt ? button('Unlock…', instead(unlock)) : button('Lock…', instead(lock))),
-      button('Review', instead(review)))),
+    !account.IsGroup
+    && el('fieldset', {}, el('legend', {}, 'After a break-in'),
+      el('div', { class: 'row' },
+        !disabled && (account.LockedAt ? button('Unlock…', instead(unlock)) : button('Lock…', instead(lock))),
+        button('Review', instead(review)))),
   ], [
-    !disabled && (isPerson ? button('Leaves…', instead(leave), 'quiet danger first', titleOf(account))
+    !disabled && (isPerson
+      ? button('Leaves…', instead(leave), 'quiet danger first', titleOf(account))
       : button('Delete', instead(remove), 'quiet danger first')),
     !account.IsGroup && !account.IsDisabled && (account.HasPassword || !account.Provider)
-      && button(account.HasPassword ? 'Reset password' : 'Invite again', instead(resetPassword)),
+    && button(account.HasPassword ? 'Reset password' : 'Invite again', instead(resetPassword)),
     submit('Save'),
   ], async (values) => {
     const quota = quotaOf(values);
-    const flags = account.IsGroup || disabled ? {}
+    const flags = account.IsGroup || disabled
+      ? {}
       : { IsAdministrator: 'administrator' in values, IsDisabled: Boolean(account.LockedAt) || 'disabled' in values };
     const email = account.IsGroup ? {} : { Email: values.email || null };
     const changes = Object.entries({ DisplayName: values.displayName.trim() || account.Name, ...email, ...flags })
@@ -84,10 +95,14 @@ export async function edit(account, accounts, tools) {
 }
 
 async function remove({ Name }, { reload, notify }) {
-  if (await confirmByTyping({
-    title: `Delete ${Name}?`, button: 'Delete', word: Name,
-    text: 'This works only if its files are deleted and its trash is empty. You cannot undo it.',
-  })) {
+  if (
+    await confirmByTyping({
+      title: `Delete ${Name}?`,
+      button: 'Delete',
+      word: Name,
+      text: 'This works only if its files are deleted and its trash is empty. You cannot undo it.',
+    })
+  ) {
     await api.remove(`accounts/${Name}`);
     await reload();
     notify(`${Name} is deleted.`);
@@ -95,11 +110,15 @@ async function remove({ Name }, { reload, notify }) {
 }
 
 async function removeOutside({ Name }, { notify }) {
-  if (await confirmByTyping({
-    title: `Delete what ${Name} has stored elsewhere?`, button: 'Delete', word: Name,
-    text: 'This deletes all that the account has stored outside its own and shared folders, such as after a '
-      + 'break-in. You cannot undo it.',
-  })) {
+  if (
+    await confirmByTyping({
+      title: `Delete what ${Name} has stored elsewhere?`,
+      button: 'Delete',
+      word: Name,
+      text: 'This deletes all that the account has stored outside its own and shared folders, such as after a '
+        + 'break-in. You cannot undo it.',
+    })
+  ) {
     await api.remove(`accounts/${Name}/outside`);
     notify(`What ${Name} had stored elsewhere is deleted.`);
   }

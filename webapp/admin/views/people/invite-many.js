@@ -1,5 +1,6 @@
 // Invites the people of a pasted list, one request for each, and shows the result of each line.
 
+import { find } from '../../../shared/dom.js';
 import { copyWithFeedback } from '../../../shared/copy.js';
 import { VERBATIM, button, form, openDialog, submit } from '../../../shared/forms.js';
 import { sentence } from '../../../shared/format.js';
@@ -32,12 +33,13 @@ export async function inviteMany({ reload }) {
   });
   const edit = () => {
     dialog.show(paste);
-    paste.elements.list.focus();
+    find(paste, '[name=list]').focus();
   };
   const preview = (people) => dialog.show(form([
     el('p', {}, 'Check the names for signing in: they cannot be changed later. ',
       isMailed ? 'People with an address get an e-mail.' : 'No mail server is set, so you get links to send.'),
-    listOf(people), ...claim.fields,
+    listOf(people),
+    ...claim.fields,
   ], [
     button('Back', edit),
     submit(`Invite ${plural(people.filter(({ error }) => !error).length, 'person', 'people')}`),
@@ -79,8 +81,9 @@ function parse(list, accounts) {
 /** A line with several addresses has several people, each of whom ends with the address. */
 const entries = (line) => (line.split('@').length > 2 ? line.split(/(?<=@[^\s<>,;]+>?)\s*[,;\s]/) : [line]);
 
-const toName = (text) => text.toLowerCase().normalize('NFD').replace(/ß/g, 'ss').replace(/[\s,]+/g, '.')
-  .replace(/[^a-z0-9._-]/g, '').replace(/^[._-]+|\.+$/g, '').slice(0, MAX_NAME);
+const toName = (text) =>
+  text.toLowerCase().normalize('NFD').replace(/ß/g, 'ss').replace(/[\s,]+/g, '.')
+    .replace(/[^a-z0-9._-]/g, '').replace(/^[._-]+|\.+$/g, '').slice(0, MAX_NAME);
 
 /** Gives each person an `invitation` or an `error`. Stops when the dialog is closed. */
 async function inviteAll(people, policy, isMailed, isOpen) {
@@ -107,13 +110,17 @@ function outcome(people, dialog) {
   const invited = people.filter(({ invitation }) => invitation);
   const unsent = invited.filter(({ invitation }) => !invitation.SentTo);
   const links = unsent.map(({ displayName, name, email, invitation }) =>
-    [displayName || name, email, invitation.Url].join('\t')).join('\n');
+    [displayName || name, email, invitation.Url].join('\t')
+  ).join('\n');
   return [
     el('p', { role: 'status' }, `Invited: ${invited.length} of ${people.length}. `, unsent.length > 0
       && `Send ${plural(unsent.length, 'link', 'links')} yourself. A link works once, within a week, and is not shown `
-      + 'again.'),
-    listOf([...people.filter(({ invitation }) => !invitation), ...unsent,
-      ...invited.filter((person) => !unsent.includes(person))]),
+        + 'again.'),
+    listOf([
+      ...people.filter(({ invitation }) => !invitation),
+      ...unsent,
+      ...invited.filter((person) => !unsent.includes(person)),
+    ]),
     el('div', { class: 'buttons' },
       unsent.length > 0 && button('Copy all links', ({ currentTarget }) => copyWithFeedback(currentTarget, links)),
       button('Done', dialog.close, 'primary')),
@@ -130,7 +137,10 @@ function itemOf(person) {
   person.item = el('li', {},
     el('div', {}, title, el('small', {}, [name, displayName && email].filter(Boolean).join(' · ')),
       trouble ? el('small', { class: 'error' }, trouble) : null),
-    invitation && (invitation.SentTo ? el('span', { class: 'pill' }, 'Sent') : button('Copy link',
-      ({ currentTarget }) => copyWithFeedback(currentTarget, invitation.Url), 'quiet', title)));
+    invitation
+      && (invitation.SentTo
+        ? el('span', { class: 'pill' }, 'Sent')
+        : button('Copy link', ({ currentTarget }) => copyWithFeedback(currentTarget, invitation.Url), 'quiet',
+          title)));
   return person.item;
 }

@@ -1,8 +1,7 @@
 // The dialogs that let a person in: invitations, reset links, and the removal of a lost second factor.
 
-import {
-  button, confirmAction, doneButton, emailField, field, form, linkField, nameField, openDialog, option, submit,
-} from '../../../shared/forms.js';
+import { button, confirmAction, doneButton, emailField, field, form, linkField, nameField, openDialog, option,
+  submit } from '../../../shared/forms.js';
 import { sentence, until } from '../../../shared/format.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
@@ -21,15 +20,20 @@ export async function invite({ reload }) {
   const [claim, SendsMail] = await Promise.all([claimQuestion(false), sendsMail()]);
   const dialog = openDialog('Invite a person');
   const createPerson = creator(claim);
-  dialog.show(form([
-    displayNameField(), nameField('Name for signing in'),
-    emailField('E-mail address (optional)', {}, SendsMail ? 'The invitation is sent there.'
-      : 'No mail server is set, so you get a link to send yourself.'),
-    administratorOption({}), ...claim.fields,
-  ], [button('Cancel', dialog.close), submit('Create invitation')], async (values) => {
-    showLink(dialog, await createPerson(values, { IsAdministrator: 'administrator' in values, SendsMail }));
-    await reload();
-  }));
+  dialog.show(
+    form([
+      displayNameField(),
+      nameField('Name for signing in'),
+      emailField('E-mail address (optional)', {}, SendsMail
+        ? 'The invitation is sent there.'
+        : 'No mail server is set, so you get a link to send yourself.'),
+      administratorOption({}),
+      ...claim.fields,
+    ], [button('Cancel', dialog.close), submit('Create invitation')], async (values) => {
+      showLink(dialog, await createPerson(values, { IsAdministrator: 'administrator' in values, SendsMail }));
+      await reload();
+    }),
+  );
 }
 
 /** Creates an administrator's account, and goes to the page that sets its password. */
@@ -37,12 +41,17 @@ export async function createOwnAccount() {
   const claim = await claimQuestion(true);
   const dialog = openDialog('Create your account');
   const createPerson = creator(claim);
-  dialog.show(form([
-    displayNameField(), nameField('Name for signing in'), emailField('E-mail address (optional)'), ...claim.fields,
-  ], [button('Cancel', dialog.close), submit('Next: choose a password')], async (values) => {
-    const { Url } = await createPerson(values, { IsAdministrator: true });
-    location.assign(`../account/${new URL(Url).hash}`);
-  }));
+  dialog.show(
+    form([
+      displayNameField(),
+      nameField('Name for signing in'),
+      emailField('E-mail address (optional)'),
+      ...claim.fields,
+    ], [button('Cancel', dialog.close), submit('Next: choose a password')], async (values) => {
+      const { Url } = await createPerson(values, { IsAdministrator: true });
+      location.assign(`../account/${new URL(Url).hash}`);
+    }),
+  );
 }
 
 /** Returns a function that creates one person and returns the invitation. After a failure, it goes on from there. */
@@ -56,35 +65,46 @@ function creator(claim) {
 }
 
 export const createAccount = ({ name, displayName, email }, more) =>
-  api.post('accounts',
-    { Name: name, DisplayName: displayName.trim() || undefined, Email: email || undefined, ...more });
+  api.post('accounts', {
+    Name: name,
+    DisplayName: displayName.trim() || undefined,
+    Email: email || undefined,
+    ...more,
+  });
 
 export async function resetPassword(account, { reload }) {
   const { Name, Email, HasPassword } = account;
   const isInvitation = !HasPassword && Email !== null;
   const SendsMail = isInvitation && await sendsMail();
   const dialog = openDialog(HasPassword ? 'Reset password' : 'Invite again');
-  dialog.show(form([
-    el('p', {}, `${Name} chooses a password with a link. `,
-      HasPassword && 'Devices, keys and links keep working. If an intruder may be using the account, lock it.'),
-    account.HasSecondFactor && el('p', {}, 'The link asks for the second factor. If that is lost too, remove it.'),
-    isInvitation && option(SendsMail ? `Send it to ${Email}` : `Keep the address ${Email}`,
-      { type: 'checkbox', name: 'address', checked: true }, 'Check that this is the address of the right person.'),
-  ], [button('Cancel', dialog.close), submit('Create link')], async ({ address }) => {
-    showLink(dialog, await (address ? api.post(`accounts/${Name}/invitation`, { Email, SendsMail })
-      : api.post(`accounts/${Name}/password-link`)));
-    await reload();
-  }));
+  dialog.show(
+    form([
+      el('p', {}, `${Name} chooses a password with a link. `,
+        HasPassword && 'Devices, keys and links keep working. If an intruder may be using the account, lock it.'),
+      account.HasSecondFactor && el('p', {}, 'The link asks for the second factor. If that is lost too, remove it.'),
+      isInvitation
+      && option(SendsMail ? `Send it to ${Email}` : `Keep the address ${Email}`, {
+        type: 'checkbox',
+        name: 'address',
+        checked: true,
+      }, 'Check that this is the address of the right person.'),
+    ], [button('Cancel', dialog.close), submit('Create link')], async ({ address }) => {
+      showLink(dialog, await (address
+        ? api.post(`accounts/${Name}/invitation`, { Email, SendsMail })
+        : api.post(`accounts/${Name}/password-link`)));
+      await reload();
+    }),
+  );
 }
 
 export function removeFactor({ Name }, { reload, notify }) {
   confirmAction(`Remove the second factor of ${Name}?`,
     `${Name} is signed out everywhere, and the password alone then signs in. Make sure that it is really ${Name} who `
-    + 'asks for this. If an intruder may know the password, lock the account instead.', 'Remove', async () => {
-      await api.remove(`second-factor/${Name}`);
-      await reload();
-      notify(`The second factor of ${Name} is removed.`);
-    });
+      + 'asks for this. If an intruder may know the password, lock the account instead.', 'Remove', async () => {
+    await api.remove(`second-factor/${Name}`);
+    await reload();
+    notify(`The second factor of ${Name} is removed.`);
+  });
 }
 
 /** Shows a new password link in `dialog`. */
@@ -94,9 +114,9 @@ export function showLink(dialog, { Name, Url, EndsAt, SentTo, MailFailure }) {
     return;
   }
   dialog.show(MailFailure && el('p', { class: 'error' }, `The e-mail was not sent: ${sentence(MailFailure)}`),
-    el('p', {}, SentTo ? `The invitation is sent to ${SentTo}. You can also pass on its link yourself. `
+    el('p', {}, SentTo
+      ? `The invitation is sent to ${SentTo}. You can also pass on its link yourself. `
       : `Send this link to ${Name}, who chooses a password with it. `,
-    `It works once, ${until(EndsAt)}, and is not shown again.`),
-    linkField('Link', Url, SentTo ? '' : 'primary'),
+      `It works once, ${until(EndsAt)}, and is not shown again.`), linkField('Link', Url, SentTo ? '' : 'primary'),
     doneButton(dialog, SentTo ? 'primary' : ''));
 }

@@ -1,6 +1,6 @@
 // The dialog in which a person leaves. It shows beforehand what will happen, and what stands in the way.
 
-import { VERBATIM, button, field, form, openDialog, option, select, submit } from '../../../shared/forms.js';
+import { VERBATIM, button, field, form, inputOf, openDialog, option, select, submit } from '../../../shared/forms.js';
 import { linkList, linksOf } from '../../../shared/hand-over.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
@@ -30,9 +30,14 @@ export async function leave(person, { reload, notify }) {
   const fields = form([
     el('fieldset', {}, el('legend', {}, facts.HasFiles ? `The files (${bytes(person.Used)})` : 'The account'),
       choices(person, facts, others.length > 0)),
-    successor, confirmation,
-    ...managed.map((group) => select(`New manager of ${group.DisplayName}`, `manager:${group.Name}`,
-      [['', 'Nobody: administrators run it'], ...pairs(others.filter(({ Name }) => group.Members.includes(Name)))])),
+    successor,
+    confirmation,
+    ...managed.map((group) =>
+      select(`New manager of ${group.DisplayName}`, `manager:${group.Name}`, [
+        ['', 'Nobody: administrators run it'],
+        ...pairs(others.filter(({ Name }) => group.Members.includes(Name))),
+      ])
+    ),
     linkBox,
     el('ul', { class: 'effects' }, effects(person, facts).map((text) => el('li', {}, text))),
     progress,
@@ -53,20 +58,21 @@ export async function leave(person, { reload, notify }) {
     await reload();
     notify(outcome(person, isFinished ? values.files : 'keep', others.find(({ Name }) => Name === values.successor)));
   });
+  const radios = [...fields.querySelectorAll('input')].filter(({ name }) => name === 'files');
   const update = () => {
-    const { value } = [...fields.elements.files].find(({ checked }) => checked);
+    const { value } = radios.find(({ checked }) => checked);
     need(successor, value === 'hand-over');
     need(confirmation, value === 'delete' && facts.HasFiles);
     linkBox.replaceChildren(linksFor(value).element);
   };
-  fields.elements.confirmation.pattern = person.Name.replaceAll('.', '\\.');
-  fields.elements.files.forEach((choice) => choice.addEventListener('change', update));
+  inputOf(fields, 'confirmation').pattern = person.Name.replaceAll('.', '\\.');
+  radios.forEach((radio) => radio.addEventListener('change', update));
   update();
   dialog.show(fields);
 }
 
-const pairs = (people) => people.map(({ Name, DisplayName }) =>
-  [Name, DisplayName === Name ? Name : `${DisplayName} (${Name})`]);
+const pairs = (people) =>
+  people.map(({ Name, DisplayName }) => [Name, DisplayName === Name ? Name : `${DisplayName} (${Name})`]);
 
 function need(label, isNeeded) {
   label.hidden = !isNeeded;
@@ -76,7 +82,7 @@ function need(label, isNeeded) {
 /** The first one that is possible and destroys no file is chosen. */
 function choices({ Name, DisplayName }, { HasFiles, IsEncrypted, HasObjectLock, LastKeyOf }, hasOthers) {
   const lastKey = LastKeyOf.length > 0 && `Not possible yet: only ${DisplayName} has the key of the encrypted files `
-    + `of ${LastKeyOf.join(', ')}. Another member must get the key from them first.`;
+      + `of ${LastKeyOf.join(', ')}. Another member must get the key from them first.`;
   const obstacle = lastKey || (IsEncrypted && `Not possible: only ${DisplayName} has the key of these files.`)
     || (!hasOthers && 'Not possible: there is no other person.');
   const choice = (value, label, hint, isImpossible, checked) =>
@@ -97,7 +103,7 @@ function choices({ Name, DisplayName }, { HasFiles, IsEncrypted, HasObjectLock, 
 function effects({ DisplayName, IsAdministrator, Provider }, { Credentials, Stores }) {
   return [
     `${DisplayName} is signed out everywhere, and the password ends`
-      + `${Credentials > 0 ? `, with ${plural(Credentials, 'device or key', 'devices and keys')}` : ''}.`,
+    + `${Credentials > 0 ? `, with ${plural(Credentials, 'device or key', 'devices and keys')}` : ''}.`,
     Provider && `They cannot sign in here again, even if ${Provider} still has them.`,
     'What they have shared with colleagues in groups stays.',
     IsAdministrator && 'The admin tokens that they created end.',

@@ -8,10 +8,12 @@ import { showLink } from './invite.js';
 
 export function lock(account, tools) {
   const { Name, DisplayName, Provider } = account;
-  const text = ['Choose this if an intruder may be using the account. It is disabled, and its password, sessions, '
+  const text = [
+    'Choose this if an intruder may be using the account. It is disabled, and its password, sessions, '
     + 'devices and keys end for good. Its links stop until you unlock it. Its files stay, and colleagues keep what '
     + 'they have. If a device was stolen, erase it first under “Devices, keys and sessions”.',
-  Provider && ` Also change its password at ${Provider}.`];
+    Provider && ` Also change its password at ${Provider}.`,
+  ];
   confirmAction(`Lock ${DisplayName}?`, text, 'Lock', async () => {
     await api.post(`accounts/${Name}/lock`);
     tools.attempt(() => openReview(`${DisplayName} is locked`, { account: Name }, tools));

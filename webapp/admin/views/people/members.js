@@ -21,18 +21,26 @@ export function roleOf({ Members, Managers, Viewers }, name) {
 export function membersField(group, accounts) {
   const line = ({ Name, DisplayName }) => {
     const role = roleOf(group, Name);
-    const choice = roleSelect(role ?? 'editor',
-      { name: `role:${Name}`, 'aria-label': `Role of ${DisplayName}`, hidden: !role });
-    return el('div', {}, option(DisplayName, { type: 'checkbox', name: `member:${Name}`, checked: Boolean(role),
-      change: ({ target }) => choice.toggleAttribute('hidden', !target.checked) }, DisplayName !== Name && Name),
-    choice);
+    const choice = roleSelect(role ?? 'editor', {
+      name: `role:${Name}`,
+      'aria-label': `Role of ${DisplayName}`,
+      hidden: !role,
+    });
+    return el('div', {},
+      option(DisplayName, {
+        type: 'checkbox',
+        name: `member:${Name}`,
+        checked: Boolean(role),
+        change: ({ target }) => choice.toggleAttribute('hidden', !target.checked),
+      }, DisplayName !== Name && Name), choice);
   };
   const isMember = ({ Name }) => group.Members.includes(Name);
-  return accounts.length > 0 && el('fieldset', {}, el('legend', {}, 'Members'),
-    el('div', { class: 'members' }, [...accounts.filter(isMember), ...accounts.filter((one) => !isMember(one))]
-      .map(line)),
-    el('small', { class: 'roles' }, Object.values(ROLES).map(([title, allows]) =>
-      el('span', {}, el('b', {}, `${title}: `), allows))));
+  return accounts.length > 0
+    && el('fieldset', {}, el('legend', {}, 'Members'),
+      el('div', { class: 'members' }, [...accounts.filter(isMember), ...accounts.filter((one) => !isMember(one))]
+        .map(line)),
+      el('small', { class: 'roles' },
+        Object.values(ROLES).map(([title, allows]) => el('span', {}, el('b', {}, `${title}: `), allows))));
 }
 
 /** Sends what the values of `membersField` change. If links would stop, first asks which of them the group keeps. */
@@ -52,8 +60,15 @@ export async function saveMembers(group, accounts, values) {
   }
   if (links.length === 0) {
     await save();
-  } else if (!await confirmHandOver({ title: 'Keep their links?', label: 'Save members', links, to: group.Name,
-    text: 'The links of people who leave the group, or become viewers, stop.' }, save)) {
+  } else if (
+    !await confirmHandOver({
+      title: 'Keep their links?',
+      label: 'Save members',
+      links,
+      to: group.Name,
+      text: 'The links of people who leave the group, or become viewers, stop.',
+    }, save)
+  ) {
     throw new Error('The members are not saved.');
   }
 }

@@ -14,7 +14,8 @@ export function copiesCard(copies, members) {
   if (!copies.IsCounted) {
     return copiesUnknown({ message: 'The servers have yet to count their copies. The overview says why.' });
   }
-  return state('good', 'No copies are missing', copies.Wanted === 1 ? 'Each file is on one server only.'
+  return state('good', 'No copies are missing', copies.Wanted === 1
+    ? 'Each file is on one server only.'
     : `A file usually has ${count(copies.Wanted)} copies.`);
 }
 
@@ -29,7 +30,8 @@ export function missingCopies(copies, { Suspect, Dead }) {
   const servers = silent ? `${plural(silent, 'server does', 'servers do')} not answer` : '';
   const prefix = IsCounted ? '' : 'At least ';
   const title = UnderReplicated
-    ? `${prefix}${plural(UnderReplicated, 'chunk has', 'chunks have')} fewer than ${count(Wanted)} copies` : servers;
+    ? `${prefix}${plural(UnderReplicated, 'chunk has', 'chunks have')} fewer than ${count(Wanted)} copies`
+    : servers;
   const cause = UnderReplicated && servers ? `${servers}.` : '';
   const warning = isReadable ? '' : 'Chunks that no other server has cannot be read until one of them comes back.';
   return { title, text: `${cause} ${warning}`.trim(), progress: next(copies) };

@@ -27,16 +27,20 @@ export function directoryCard(directory, tools) {
   return el('section', { class: 'card failover' },
     el('div', { class: 'head' }, el('h2', {}, 'If a machine fails'),
       Servers.length > 1 && el('button', {
-        class: 'button', type: 'button', click: () => tools.attempt(() => switchPrimary(tools)),
-      }, 'Switch primary')),
-    el('p', {}, withCommands(Summary)),
-    Failovers.length > 0 && [el('h3', {}, 'Past failovers'),
-      el('ul', {}, Failovers.map((failover) => el('li', { title: at(failover.At) }, inWords(failover))))]);
+        class: 'button',
+        type: 'button',
+        click: () => tools.attempt(() => switchPrimary(tools)),
+      }, 'Switch primary')), el('p', {}, withCommands(Summary)),
+    Failovers.length > 0
+      && [
+        el('h3', {}, 'Past failovers'),
+        el('ul', {}, Failovers.map((failover) => el('li', { title: at(failover.At) }, inWords(failover)))),
+      ]);
 }
 
 /** The last failover in words, if it was within a day. */
 export function recentFailover({ Failovers: [last] }) {
-  return last && Date.now() - new Date(last.At) < DAY ? inWords(last) : null;
+  return last && Date.now() - new Date(last.At).getTime() < DAY ? inWords(last) : null;
 }
 
 function inWords({ At, From, To, Reason }) {
@@ -62,7 +66,7 @@ async function switchPrimary({ notify }) {
     select('New primary', 'to', successors.map(({ Id, Url }) => [Id, host(Url)])),
     progress,
   ], [button('Cancel', dialog.close), submit('Switch')], async ({ to }, pressed) => {
-    const cancel = pressed.previousElementSibling;
+    const cancel = /** @type {HTMLButtonElement} */ (pressed.previousElementSibling);
     cancel.disabled = true; // a switch cannot be called back
     progress.textContent = `${primary} is handing over. This takes a few seconds…`;
     try {

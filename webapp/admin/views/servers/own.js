@@ -20,23 +20,35 @@ export function ownState(here, node, drain, mostLeft) {
     el('p', {}, state(name), ` ${CHOICES.find(([value]) => value === name)?.[2] ?? ''}`),
     el('div', { class: 'choices', role: 'group', 'aria-label': 'State of this server' },
       ...CHOICES.map(([value, title, meaning]) =>
-      el('button', {
-        class: 'quiet', type: 'button', title: meaning, 'aria-pressed': String(value === name), 'data-do': 'state',
-        'data-state': value,
-      }, title))),
+        el('button', {
+          class: 'quiet',
+          type: 'button',
+          title: meaning,
+          'aria-pressed': String(value === name),
+          'data-do': 'state',
+          'data-state': value,
+        }, title)
+      )),
     drainProgress(drain, mostLeft),
-    here.Mismatch ? el('p', { class: 'notice bad' }, el('strong', {}, 'A server is incompatible.'),
-      ` ${here.Mismatch}.`) : null,
-    facts([['Network', `${here.Name}, ${here.Closed ? 'closed: its servers share a key' : 'open'}`],
+    here.Mismatch
+      ? el('p', { class: 'notice bad' }, el('strong', {}, 'A server is incompatible.'), ` ${here.Mismatch}.`)
+      : null,
+    facts([
+      ['Network', `${here.Name}, ${here.Closed ? 'closed: its servers share a key' : 'open'}`],
       ['Health', here.Health === 0 ? 'good' : `slow or cut off, ${here.Health} of 8`],
-      ['Id', el('span', { class: 'mono' }, node.Id)], ['Started', at(node.StartedAt)], ['Java', node.Java],
-      ['System', node.System], ['File parser', confinement(node.Parser)],
-      ...node.Converters.map((one) => converter(one, node.Parser))]),
+      ['Id', el('span', { class: 'mono' }, node.Id)],
+      ['Started', at(node.StartedAt)],
+      ['Java', node.Java],
+      ['System', node.System],
+      ['File parser', confinement(node.Parser)],
+      ...node.Converters.map((one) => converter(one, node.Parser)),
+    ]),
   ];
 }
 
 function confinement({ IsConfined, Reason }) {
-  return IsConfined ? 'confined: it reads uploads without this server’s keys, data and network'
+  return IsConfined
+    ? 'confined: it reads uploads without this server’s keys, data and network'
     : el('span', {}, el('strong', {}, 'not confined'), ` (${Reason}). A harmful upload could reach the keys. `,
       el('a', { href: '../docs/previews.html#confine-the-parser' }, 'What to do'));
 }
@@ -45,8 +57,12 @@ function converter({ Program, DebianPackage, Files, IsInstalled }, { IsConfined,
   if (IsInstalled && !IsConfined && !AllowsUnconfinedConverters) {
     return [Program, `off: ${Files} get no thumbnails until the parser is confined`];
   }
-  return [Program, IsInstalled ? `installed: ${Files} have thumbnails`
-    : `missing: install it for thumbnails of ${Files} (Debian's package ${DebianPackage})`];
+  return [
+    Program,
+    IsInstalled
+      ? `installed: ${Files} have thumbnails`
+      : `missing: install it for thumbnails of ${Files} (Debian's package ${DebianPackage})`,
+  ];
 }
 
 function drainProgress(drain, mostLeft) {
@@ -57,25 +73,33 @@ function drainProgress(drain, mostLeft) {
   if (!drain.Draining) {
     return null;
   }
-  const status = [drain.Left > 0 && `${plural(drain.Left, 'chunk', 'chunks')} left to copy`,
-    drain.PiecesLeft > 0 && `${plural(drain.PiecesLeft, 'piece', 'pieces')} left to move`].filter(Boolean).join(', ')
+  const status = [
+    drain.Left > 0 && `${plural(drain.Left, 'chunk', 'chunks')} left to copy`,
+    drain.PiecesLeft > 0 && `${plural(drain.PiecesLeft, 'piece', 'pieces')} left to move`,
+  ].filter(Boolean).join(', ')
     || 'Looking for chunks that other servers lack, and handing over any part in the directory';
   // The bar counts only chunks, so it has no value while the drain waits for something else.
   const done = drain.PiecesLeft > 0 || drain.Left === 0 ? {} : { value: mostLeft - drain.Left };
-  return el('div', {},
-    el('progress', { max: Math.max(1, mostLeft), ...done, 'aria-label': 'Drained' }),
+  return el('div', {}, el('progress', { max: Math.max(1, mostLeft), ...done, 'aria-label': 'Drained' }),
     el('p', { class: 'hint' }, `${status}: do not switch it off yet.`));
 }
 
 /** Calls `onJoin` with the addresses typed. */
 export function joinForm(onJoin) {
-  const urls = el('textarea', { rows: 2, required: true, spellcheck: 'false', autocomplete: 'off',
-    placeholder: 'https://drive.example.org' });
-  return el('form', { submit: async (event) => {
-    event.preventDefault();
-    if (await onJoin(urls.value.split(/[\s,]+/).filter((url) => url))) {
-      urls.value = '';
-    }
-  } }, el('label', {}, 'Addresses of servers in that network, one per line', urls),
-  el('div', { class: 'row end' }, el('button', { class: 'quiet', type: 'submit' }, 'Join')));
+  const urls = el('textarea', {
+    rows: 2,
+    required: true,
+    spellcheck: 'false',
+    autocomplete: 'off',
+    placeholder: 'https://drive.example.org',
+  });
+  return el('form', {
+    submit: async (event) => {
+      event.preventDefault();
+      if (await onJoin(urls.value.split(/[\s,]+/).filter((url) => url))) {
+        urls.value = '';
+      }
+    },
+  }, el('label', {}, 'Addresses of servers in that network, one per line', urls),
+    el('div', { class: 'row end' }, el('button', { class: 'quiet', type: 'submit' }, 'Join')));
 }

@@ -16,12 +16,12 @@ export async function slotCards() {
   const groups = byExpiry(found).filter(({ size }) => size > 0);
   return [
     card(`Slots of this server: ${count(found.Used)} of ${count(found.Total)} used, `
-      + percent(found.Used, found.Total),
-    picture(found, groups),
-    el('ul', { class: 'key' }, groups.map(({ kind, label, size }) =>
-      el('li', { class: kind }, el('i'), `${label}: ${count(size)}`)))),
+      + percent(found.Used, found.Total), picture(found, groups),
+      el('ul', { class: 'key' },
+        groups.map(({ kind, label, size }) => el('li', { class: kind }, el('i'), `${label}: ${count(size)}`)))),
     storage?.InlineBytes > 0 ? smallFiles(storage) : '',
-    found.Calendar.length === 0 ? '' : calendar(found)];
+    found.Calendar.length === 0 ? '' : calendar(found),
+  ];
 }
 
 function ignoreMissingDirectory(error) {
@@ -30,10 +30,11 @@ function ignoreMissingDirectory(error) {
   }
 }
 
-const smallFiles = ({ InlineBytes, MaxInlineBytes }) => card('Small files in the directory',
-  el('p', { class: 'hint' }, 'Private files of up to 4 kB take no slots, but count as used space. '
-    + 'Beyond this limit, new ones take slots like other files, which is slower.'),
-  meter(InlineBytes, MaxInlineBytes, `${bytes(InlineBytes)} of ${bytes(MaxInlineBytes)}`));
+const smallFiles = ({ InlineBytes, MaxInlineBytes }) =>
+  card('Small files in the directory',
+    el('p', { class: 'hint' }, 'Private files of up to 4 kB take no slots, but count as used space. '
+      + 'Beyond this limit, new ones take slots like other files, which is slower.'),
+    meter(InlineBytes, MaxInlineBytes, `${bytes(InlineBytes)} of ${bytes(MaxInlineBytes)}`));
 
 /** The day (UTC) that is `days` after today. */
 const dayIn = (days) => new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10);
@@ -54,12 +55,19 @@ function byExpiry({ Calendar, Used, Free }) {
 /** Draws the slots as 400 cells. Each group gets at least one cell. */
 function picture({ Total, Used }, groups) {
   const kinds = groups.flatMap(({ kind, size }) =>
-    Array(Math.max(1, Math.round(size / Math.max(Total, Used, size) * CELLS))).fill(kind));
+    Array(Math.max(1, Math.round(size / Math.max(Total, Used, size) * CELLS))).fill(kind)
+  );
   return svg('svg', {
-    class: 'slots', viewBox: `0 0 ${CELLS_PER_ROW * CELL} ${CELLS / CELLS_PER_ROW * CELL}`, 'aria-hidden': 'true',
+    class: 'slots',
+    viewBox: `0 0 ${CELLS_PER_ROW * CELL} ${CELLS / CELLS_PER_ROW * CELL}`,
+    'aria-hidden': 'true',
   }, Array.from({ length: CELLS }, (_, i) => svg('rect', {
-    class: kinds[i], x: i % CELLS_PER_ROW * CELL + 1, y: Math.floor(i / CELLS_PER_ROW) * CELL + 1,
-    width: CELL - 2, height: CELL - 2, rx: 2,
+    class: kinds[i],
+    x: i % CELLS_PER_ROW * CELL + 1,
+    y: Math.floor(i / CELLS_PER_ROW) * CELL + 1,
+    width: CELL - 2,
+    height: CELL - 2,
+    rx: 2,
   })));
 }
 

@@ -28,9 +28,12 @@ export class ServerTable {
     };
     this.#zone.addEventListener('change', reload);
     this.#state.addEventListener('change', reload);
-    this.#filter = el('form', { class: 'row', role: 'search', hidden: true,
-      submit: (event) => event.preventDefault() },
-      el('label', {}, 'Zone', this.#zone), el('label', {}, 'State', this.#state), this.#zones);
+    this.#filter = el('form', {
+      class: 'row',
+      role: 'search',
+      hidden: true,
+      submit: (event) => event.preventDefault(),
+    }, el('label', {}, 'Zone', this.#zone), el('label', {}, 'State', this.#state), this.#zones);
   }
 
   get filter() {
@@ -38,8 +41,11 @@ export class ServerTable {
   }
 
   async load() {
-    const { servers, next } = await page({ zone: this.#zone.value.trim(), state: this.#state.value,
-      after: this.#pages.at(-1) });
+    const { servers, next } = await page({
+      zone: this.#zone.value.trim(),
+      state: this.#state.value,
+      after: this.#pages.at(-1),
+    });
     this.#rows = servers;
     this.#next = next;
     if (this.#rows.length >= FILTER_THRESHOLD) {
@@ -79,22 +85,43 @@ export class ServerTable {
         { title: 'Server', cell: (server) => nameCell(server, own.Id) },
         { title: 'Role', cell: (server) => role(server, directory) },
         partColumn(directory),
-        { title: 'Zone', has: () => this.#rows.some(({ Zone, Group }) => Zone !== DEFAULT || Group !== DEFAULT),
-          cell: ({ Zone, Group }) => [Zone, Group !== DEFAULT && el('p', { class: 'under' }, `group ${Group}`)] },
+        {
+          title: 'Zone',
+          has: () => this.#rows.some(({ Zone, Group }) => Zone !== DEFAULT || Group !== DEFAULT),
+          cell: ({ Zone, Group }) => [Zone, Group !== DEFAULT && el('p', { class: 'under' }, `group ${Group}`)],
+        },
         { title: 'State', cell: (server) => [state(server.State), lastSeen(server, own.Id)] },
         { title: 'Space used', cell: (server) => spaceUsed(server.Slots) },
         { title: 'Slots', kind: 'nowrap', cell: (server) => slots(server.Slots) },
-        { title: 'Load', kind: 'number',
-          cell: (server) => (isOffline(server) || server.Load === null ? '–' : percent(server.Load, 1)) },
-        { title: 'Chunks only here', kind: 'number', has: (server) => !isAlone && lost.get(server.Id),
-          cell: (server) => onlyCopies(lost.get(server.Id)) },
-        { title: 'Version', has: () => this.#rows.some(({ Version }) => Version !== own.Version),
-          cell: (server) => server.Version },
-        { title: 'Actions', spoken: true, has: (server) => isOffline(server) && server.Id !== own.Id,
-          cell: (server) => el('button', {
-            class: 'small quiet', type: 'button', 'data-do': 'forget', 'data-id': server.Id,
-            'aria-label': `Forget ${server.Url}`,
-          }, 'Forget') },
+        {
+          title: 'Load',
+          kind: 'number',
+          cell: (server) => (isOffline(server) || server.Load === null ? '–' : percent(server.Load, 1)),
+        },
+        {
+          title: 'Chunks only here',
+          kind: 'number',
+          has: (server) => !isAlone && lost.get(server.Id),
+          cell: (server) => onlyCopies(lost.get(server.Id)),
+        },
+        {
+          title: 'Version',
+          has: () => this.#rows.some(({ Version }) => Version !== own.Version),
+          cell: (server) => server.Version,
+        },
+        {
+          title: 'Actions',
+          spoken: true,
+          has: (server) => isOffline(server) && server.Id !== own.Id,
+          cell: (server) =>
+            el('button', {
+              class: 'small quiet',
+              type: 'button',
+              'data-do': 'forget',
+              'data-id': server.Id,
+              'aria-label': `Forget ${server.Url}`,
+            }, 'Forget'),
+        },
       ], this.#rows, 'No server matches the filter.', (server) => server.Id),
       el('p', { class: 'hint' }, 'A slot is room for 64 KiB: one single chunk, or several small files.'),
       el('div', { class: 'row end', hidden: !isPaged },
@@ -118,7 +145,9 @@ export function role({ Id, Role }, directory) {
 
 /** The column for the part of each server in the directory; hidden if no server has one. */
 export const partColumn = (directory) => ({
-  title: 'Directory', has: () => Boolean(directory?.Server), cell: (server) => part(server, directory),
+  title: 'Directory',
+  has: () => Boolean(directory?.Server),
+  cell: (server) => part(server, directory),
 });
 
 function part({ Id }, { Server, Servers: voters }) {
@@ -153,12 +182,14 @@ export function spaceUsed({ Total, Used }) {
 }
 
 function slots({ Total, Used }) {
-  return Used === null ? `${count(Total)} in all`
+  return Used === null
+    ? `${count(Total)} in all`
     : [`${count(Used)} used`, el('p', { class: 'under' }, `${count(Math.max(0, Total - Used))} free`)];
 }
 
 function lastSeen({ Id, LastSeen }, own) {
-  return Id !== own && el('p', { class: 'under' }, LastSeen === null ? 'not seen yet'
+  return Id !== own && el('p', { class: 'under' }, LastSeen === null
+    ? 'not seen yet'
     : `seen ${LastSeen < JUST_NOW ? 'just now' : `${span(LastSeen)} ago`}`);
 }
 

@@ -11,10 +11,13 @@ export function silentCard(owners, isClosed) {
   }
   const subject = owners.length === 1 ? 'a directory that does' : `${count(owners.length)} directories that do`;
   const nameOf = ({ Url, Id }) => (Url ? `The directory of ${host(Url)}` : `The directory ${Id.slice(0, 18)}`);
-  return el('section', { class: 'card copies warn' }, el('div', {},
-    el('h2', {}, `Chunks are kept for ${subject} not answer`),
-    ...owners.map((owner) => el('p', {},
-      `${nameOf(owner)} has not answered since ${date(owner.Since)}: ${plural(owner.Chunks, 'chunk', 'chunks')}.`)),
-    el('p', { class: 'hint' }, isClosed ? 'They may belong to its files, so they stay until it answers.'
-      : 'They may belong to its files, so they stay until it answers, but no longer than 60 days.')));
+  return el('section', { class: 'card copies warn' },
+    el('div', {}, el('h2', {}, `Chunks are kept for ${subject} not answer`),
+      ...owners.map((owner) =>
+        el('p', {},
+          `${nameOf(owner)} has not answered since ${date(owner.Since)}: ${plural(owner.Chunks, 'chunk', 'chunks')}.`)
+      ),
+      el('p', { class: 'hint' }, isClosed
+        ? 'They may belong to its files, so they stay until it answers.'
+        : 'They may belong to its files, so they stay until it answers, but no longer than 60 days.')));
 }

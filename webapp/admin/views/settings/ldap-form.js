@@ -13,8 +13,11 @@ export const DIALECTS = {
   },
   'active-directory': {
     title: 'Active Directory',
-    examples: { Url: 'ldaps://dc1.corp.example.org', BindDn: 'reader@corp.example.org',
-      Base: 'DC=corp,DC=example,DC=org' },
+    examples: {
+      Url: 'ldaps://dc1.corp.example.org',
+      BindDn: 'reader@corp.example.org',
+      Base: 'DC=corp,DC=example,DC=org',
+    },
   },
 };
 const FILTERS = ['PeopleFilter', 'NameAttribute', 'GroupBase', 'GroupFilter'];
@@ -34,8 +37,12 @@ export function ldapForm(stored, defaults, { notify, reload }, compare) {
     kind,
     text('Address', 'Url', { required: true }, 'With ldap://, the connection is encrypted by StartTLS.'),
     text('Bind DN', 'BindDn', { required: true }, 'An account that can read people and groups.'),
-    text('Its password', 'BindPassword',
-      { type: 'password', required: !stored, autocomplete: 'new-password', placeholder: stored && 'Unchanged' }),
+    text('Its password', 'BindPassword', {
+      type: 'password',
+      required: !stored,
+      autocomplete: 'new-password',
+      placeholder: stored && 'Unchanged',
+    }),
     text('Base', 'Base', { required: true }, 'People and groups are searched below this entry.'),
     fold('Certificate of your own CA', Boolean(settings.CaCertificate),
       el('label', { class: 'labelled' }, 'CA certificate',
@@ -48,8 +55,7 @@ export function ldapForm(stored, defaults, { notify, reload }, compare) {
       text('Attribute with the user name', 'NameAttribute'),
       text('Base for groups', 'GroupBase', { placeholder: 'The same base' }),
       text('Filter for groups', 'GroupFilter')),
-    fold('Test a person', false,
-      text('User name or e-mail address', 'TestName'),
+    fold('Test a person', false, text('User name or e-mail address', 'TestName'),
       text('Password (optional)', 'TestPassword', { type: 'password', autocomplete: 'new-password' },
         'Only “Test” uses these. Nobody is signed in.')),
     result,
@@ -57,8 +63,11 @@ export function ldapForm(stored, defaults, { notify, reload }, compare) {
     const body = { ...Object.fromEntries(MEMBERS.map((name) => [name, values[name]])), ...groupRules(values) };
     if (pressed === test) {
       result.replaceChildren('Testing…');
-      const { Steps } = await api.post('ldap/test', { ...body, TestName: values.TestName.trim(),
-        TestPassword: values.TestPassword }).finally(() => result.replaceChildren());
+      const { Steps } = await api.post('ldap/test', {
+        ...body,
+        TestName: values.TestName.trim(),
+        TestPassword: values.TestPassword,
+      }).finally(() => result.replaceChildren());
       result.append(stepList(Steps));
       return;
     }

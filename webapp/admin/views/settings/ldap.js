@@ -18,13 +18,15 @@ export const ldap = {
     const isOff = Providers.some(({ Kind, IsOff }) => Kind === 'ldap' && IsOff);
     const body = el('div');
     const edit = () => body.replaceChildren(ldapForm(Settings, Defaults, tools, () => compare(LastRun)));
-    view.replaceChildren(el('div', { class: 'sign-on' },
-      intro('People sign in with the name and password that they have in your company’s LDAP or Active Directory.',
-        el('a', { href: '../docs/ldap.html', target: '_blank' }, 'How to set it up')),
-      isOff && el('p', { class: 'notice bad' },
-        'Signing in with LDAP is turned off. Check the settings, then save them to turn it on.'),
-      card('Server', body),
-      Settings && !isOff && peopleCard(LastRun, tools)));
+    view.replaceChildren(
+      el('div', { class: 'sign-on' },
+        intro('People sign in with the name and password that they have in your company’s LDAP or Active Directory.',
+          el('a', { href: '../docs/ldap.html', target: '_blank' }, 'How to set it up')),
+        isOff
+          && el('p', { class: 'notice bad' },
+            'Signing in with LDAP is turned off. Check the settings, then save them to turn it on.'),
+        card('Server', body), Settings && !isOff && peopleCard(LastRun, tools)),
+    );
     if (Settings) {
       body.append(summary(Settings, edit, tools));
     } else {
@@ -34,15 +36,22 @@ export const ldap = {
 };
 
 function summary({ Dialect, Url, BindDn, Base, AdministratorGroup, RequiredGroup }, edit, { notify, reload }) {
-  const remove = () => confirmAction('Remove the LDAP server?', 'Its people can no longer sign in, and all its links '
-    + 'are deleted. Accounts, groups and files stay, and so do app passwords and keys.', 'Remove', async () => {
-    await api.remove('providers/ldap');
-    await reload();
-    notify('The LDAP server is removed.');
-  });
+  const remove = () =>
+    confirmAction('Remove the LDAP server?', 'Its people can no longer sign in, and all its links '
+      + 'are deleted. Accounts, groups and files stay, and so do app passwords and keys.', 'Remove', async () => {
+      await api.remove('providers/ldap');
+      await reload();
+      notify('The LDAP server is removed.');
+    });
   return el('div', { class: 'stack' },
-    facts([['Kind', DIALECTS[Dialect].title], ['Address', Url], ['Bind DN', BindDn], ['Base', Base],
-      ['Administrators', AdministratorGroup], ['May sign in', RequiredGroup ?? 'Every person below the base']]),
+    facts([
+      ['Kind', DIALECTS[Dialect].title],
+      ['Address', Url],
+      ['Bind DN', BindDn],
+      ['Base', Base],
+      ['Administrators', AdministratorGroup],
+      ['May sign in', RequiredGroup ?? 'Every person below the base'],
+    ]),
     el('div', { class: 'buttons' }, button('Change or test', edit), button('Remove', remove, '', 'the LDAP server')));
 }
 
@@ -52,12 +61,13 @@ function peopleCard(run, tools) {
     await tools.reload();
     tools.notify(hasEnded ? 'The comparison has ended.' : 'The comparison is still running.');
   });
-  return card('People', el('div', { class: 'stack' },
-    el('p', {}, 'Every five minutes, accounts and groups follow the server, and people who have left are disabled. ',
-      'Linked accounts and their groups are under ', el('a', { href: '#settings/sign-on' }, 'Single sign-on'), '.'),
-    result(run),
-    el('div', { class: 'buttons' }, button('Compare now', compareNow),
-      button('Find people', () => tools.attempt(() => findPeople(tools))))));
+  return card('People',
+    el('div', { class: 'stack' },
+      el('p', {}, 'Every five minutes, accounts and groups follow the server, and people who have left are disabled. ',
+        'Linked accounts and their groups are under ', el('a', { href: '#settings/sign-on' }, 'Single sign-on'), '.'),
+      result(run),
+      el('div', { class: 'buttons' }, button('Compare now', compareNow),
+        button('Find people', () => tools.attempt(() => findPeople(tools))))));
 }
 
 function result(run) {
@@ -65,8 +75,11 @@ function result(run) {
     return el('p', { class: 'notice bad' },
       `The last comparison (${exactTime(run.At)}) disabled no account. ${sentence(run.Problem)}`);
   }
-  return facts([['Last comparison', run ? exactTime(run.At) : 'None yet'], ['People', run && count(run.People)],
-    ['Groups', run && (run.Groups === 0 ? 'None, so members stay as they are' : count(run.Groups))]]);
+  return facts([
+    ['Last comparison', run ? exactTime(run.At) : 'None yet'],
+    ['People', run && count(run.People)],
+    ['Groups', run && (run.Groups === 0 ? 'None, so members stay as they are' : count(run.Groups))],
+  ]);
 }
 
 /** Starts the job, and resolves with whether a run has ended that is newer than `last`. */
@@ -87,20 +100,23 @@ async function compare(last) {
 async function findPeople({ notify }) {
   const local = (await api.get('accounts')).filter(({ HasPassword }) => HasPassword).slice(0, MAX_NAMES);
   const dialog = openDialog('Find people');
-  dialog.show(form([
-    el('p', {}, 'Some people may have an account here already. Find them on the LDAP server, then link each of them.'),
-    el('label', { class: 'labelled' }, 'User names or e-mail addresses, one a line',
-      el('textarea', { name: 'names', rows: 8, required: true, ...VERBATIM },
-        local.map(({ Name }) => Name).join('\n'))),
-  ], [button('Cancel', dialog.close), submit('Find')], async ({ names }) => {
-    const Names = names.split('\n').map((name) => name.trim()).filter(Boolean);
-    const { NotFound } = await api.post('ldap/people', { Names });
-    const missing = `The LDAP server does not have ${NotFound.join(', ')}.`;
-    if (NotFound.length === Names.length) {
-      throw new Error(missing);
-    }
-    dialog.close();
-    window.addEventListener('hashchange', () => NotFound.length > 0 && notify(missing), { once: true });
-    location.hash = '#settings/sign-on';
-  }));
+  dialog.show(
+    form([
+      el('p', {},
+        'Some people may have an account here already. Find them on the LDAP server, then link each of them.'),
+      el('label', { class: 'labelled' }, 'User names or e-mail addresses, one a line',
+        el('textarea', { name: 'names', rows: 8, required: true, ...VERBATIM },
+          local.map(({ Name }) => Name).join('\n'))),
+    ], [button('Cancel', dialog.close), submit('Find')], async ({ names }) => {
+      const Names = names.split('\n').map((name) => name.trim()).filter(Boolean);
+      const { NotFound } = await api.post('ldap/people', { Names });
+      const missing = `The LDAP server does not have ${NotFound.join(', ')}.`;
+      if (NotFound.length === Names.length) {
+        throw new Error(missing);
+      }
+      dialog.close();
+      window.addEventListener('hashchange', () => NotFound.length > 0 && notify(missing), { once: true });
+      location.hash = '#settings/sign-on';
+    }),
+  );
 }

@@ -20,31 +20,37 @@ export const mail = {
     const status = await api.get('mail');
     view.replaceChildren(
       intro('With a mail server, the drive sends invitations, links for forgotten passwords, and news of shares.'),
-      ...(status.Server ? [serverCard(status), testCard(tools)] : [setUpCard()]));
+      ...(status.Server ? [serverCard(status), testCard(tools)] : [setUpCard()]),
+    );
   },
 };
 
-const setUpCard = () => card('No mail server is set',
-  el('p', {}, 'Everything works without one: you copy the links of invitations and resets, and send them yourself. '
-    + 'To send e-mail, give these settings to all servers and restart them:'),
-  el('pre', { tabindex: 0 }, el('code', {}, EXAMPLE)),
-  el('p', {}, el('a', { href: '../docs/accounts.html#e-mail' }, 'More about e-mail')));
+const setUpCard = () =>
+  card('No mail server is set',
+    el('p', {}, 'Everything works without one: you copy the links of invitations and resets, and send them yourself. '
+      + 'To send e-mail, give these settings to all servers and restart them:'),
+    el('pre', { tabindex: 0 }, el('code', {}, EXAMPLE)),
+    el('p', {}, el('a', { href: '../docs/accounts.html#e-mail' }, 'More about e-mail')));
 
 function serverCard(status) {
   const { Server, From, Url, SentAt, Failure } = status;
   return card(isFailing(status) ? 'The last e-mail was not sent' : 'Mail server', facts([
-    ['Server', Server], ['Sender', From], ['Links begin with', Url],
+    ['Server', Server],
+    ['Sender', From],
+    ['Links begin with', Url],
     ['Last e-mail sent', SentAt ? exactTime(SentAt) : 'None yet'],
     ['Last failure', Failure && `${exactTime(Failure.At)}, to ${Failure.To}: ${sentence(Failure.Reason)}`],
   ]));
 }
 
 function testCard({ notify, reload }) {
-  return card('Send a test', form([emailField('To', { required: true, class: 'address', autocomplete: 'email' })],
-    [submit('Send test e-mail')], async ({ email }) => {
-      const { Failure } = await api.post('mail/test', { To: email });
-      await reload();
-      notify(Failure ? `The e-mail was not sent: ${sentence(Failure)}`
-        : `The mail server has accepted the e-mail to ${email}. Check that it arrives.`, Failure ? 'bad' : '');
-    }));
+  return card('Send a test',
+    form([emailField('To', { required: true, class: 'address', autocomplete: 'email' })], [submit('Send test e-mail')],
+      async ({ email }) => {
+        const { Failure } = await api.post('mail/test', { To: email });
+        await reload();
+        notify(Failure
+          ? `The e-mail was not sent: ${sentence(Failure)}`
+          : `The mail server has accepted the e-mail to ${email}. Check that it arrives.`, Failure ? 'bad' : '');
+      }));
 }

@@ -12,15 +12,25 @@ export const groupFields = ({ RequiredGroup, AdministratorGroup, CreatesGroups =
     'Its members can read all files, and change all settings. Write it exactly as the provider does.'),
   field('Only this group may sign in (optional)', { name: 'required', value: RequiredGroup, ...VERBATIM },
     'Without one, every person whom the provider knows gets an account.'),
-  option('Create a group with a folder for each group of the provider',
-    { type: 'checkbox', name: 'creates', checked: CreatesGroups }, 'It appears when its first member signs in.'),
+  option('Create a group with a folder for each group of the provider', {
+    type: 'checkbox',
+    name: 'creates',
+    checked: CreatesGroups,
+  }, 'It appears when its first member signs in.'),
   field('Only for groups that begin with (optional)', { name: 'prefix', value: GroupPrefix, ...VERBATIM }),
 ];
 
-export const groupRules = (values) => ({ AdministratorGroup: values.administrators, RequiredGroup: values.required,
-  CreatesGroups: 'creates' in values, GroupPrefix: values.prefix });
+export const groupRules = (values) => ({
+  AdministratorGroup: values.administrators,
+  RequiredGroup: values.required,
+  CreatesGroups: 'creates' in values,
+  GroupPrefix: values.prefix,
+});
 
 /** The steps of a test. */
-export const stepList = (steps) => el('ul', { class: 'steps' }, steps.map(({ Name, Outcome, Detail }) =>
-  el('li', {}, el('span', { class: `pill ${OUTCOMES[Outcome][0]}` }, OUTCOMES[Outcome][1]),
-    el('div', {}, el('b', {}, Name), el('p', {}, sentence(Detail))))));
+export const stepList = (steps) =>
+  el('ul', { class: 'steps' },
+    steps.map(({ Name, Outcome, Detail }) =>
+      el('li', {}, el('span', { class: `pill ${OUTCOMES[Outcome][0]}` }, OUTCOMES[Outcome][1]),
+        el('div', {}, el('b', {}, Name), el('p', {}, sentence(Detail))))
+    ));

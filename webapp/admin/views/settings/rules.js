@@ -16,35 +16,50 @@ export const rules = {
   title: 'Rules',
   async show(view, { notify, reload }) {
     const policy = await api.get('policy');
-    const group = (member, legend, ...fields) => el('fieldset', { disabled: Boolean(settingFor(policy, member)) },
-      el('legend', {}, legend), fields, settingNote(policy, member));
+    const group = (member, legend, ...fields) =>
+      el('fieldset', { disabled: Boolean(settingFor(policy, member)) }, el('legend', {}, legend), fields,
+        settingNote(policy, member));
     const access = (value, label, hint) =>
       option(label, { type: 'radio', name: 'access', value, checked: policy.PublicAccess === value }, hint);
     const checkbox = (name, checked, label, hint) => option(label, { type: 'checkbox', name, checked }, hint);
     const choices = form([
       group('PublicAccess', 'Without signing in, people and programs may',
-        !policy.IsOpenNetwork && access('none', 'Only open the links that they get',
-          'The drive is private, except for public buckets.'),
+        !policy.IsOpenNetwork
+          && access('none', 'Only open the links that they get', 'The drive is private, except for public buckets.'),
         access('read', 'Also read public files'),
         access('write', 'Also read and add public files', 'Together they get a limited share of the space.')),
-      group('Registration', 'New accounts', checkbox('registration', policy.Registration,
-        'People can create their own accounts',
-        'Anyone who reaches the drive can then fill it. On the internet, invite people instead.')),
+      group('Registration', 'New accounts',
+        checkbox('registration', policy.Registration, 'People can create their own accounts',
+          'Anyone who reaches the drive can then fill it. On the internet, invite people instead.')),
       quotaField('Storage limit of new accounts and groups in GB', policy.DefaultQuota,
         'Without a limit, one account can fill the drive.'),
       field('Most files of one account or group', {
-        name: 'maxFiles', type: 'number', min: 1, max: 1e15, required: true, value: policy.MaxFiles,
+        name: 'maxFiles',
+        type: 'number',
+        min: 1,
+        max: 1e15,
+        required: true,
+        value: policy.MaxFiles,
       }, 'Folders, earlier versions and the trash count too.'),
-      group('PeopleAddStores', 'Clouds, computers and webhooks', checkbox('stores', policy.PeopleAddStores,
-        'People can keep their files in their own clouds and computers, and add webhooks',
-        'Otherwise only administrators add these.')),
-      group('PublicBuckets', 'S3', checkbox('buckets', policy.PublicBuckets, 'People can make their buckets public',
-        'Without this, the buckets that are public now are closed too. You find them under Shares.')),
+      group('PeopleAddStores', 'Clouds, computers and webhooks',
+        checkbox('stores', policy.PeopleAddStores,
+          'People can keep their files in their own clouds and computers, and add webhooks',
+          'Otherwise only administrators add these.')),
+      group('PublicBuckets', 'S3',
+        checkbox('buckets', policy.PublicBuckets, 'People can make their buckets public',
+          'Without this, the buckets that are public now are closed too. You find them under Shares.')),
       field('Longest retention of S3 object lock in days', {
-        name: 'retention', type: 'number', min: 1, max: 1e5, required: true, value: policy.MaxRetentionDays,
+        name: 'retention',
+        type: 'number',
+        min: 1,
+        max: 1e5,
+        required: true,
+        value: policy.MaxRetentionDays,
       }, 'Not even an administrator can delete a locked file early. A lower number ends no lock that exists.'),
-      group('OlderProtocols', 'Clients of older systems', ...OLDER_PROTOCOLS.map(([name, label, hint]) =>
-        checkbox(name, policy.OlderProtocols.includes(name), label, hint))),
+      group('OlderProtocols', 'Clients of older systems',
+        ...OLDER_PROTOCOLS.map(([name, label, hint]) =>
+          checkbox(name, policy.OlderProtocols.includes(name), label, hint)
+        )),
     ], [submit('Save')], async (values) => {
       await api.put('policy', changes(policy, {
         PublicAccess: values.access,
@@ -65,14 +80,15 @@ export const rules = {
 };
 
 /** The members of `wanted` that differ from the policy, without those that a setting of a server decides. */
-export const changes = (policy, wanted) => Object.fromEntries(Object.entries(wanted)
-  .filter(([member, value]) => !settingFor(policy, member) && String(value) !== String(policy[member])));
+export const changes = (policy, wanted) =>
+  Object.fromEntries(Object.entries(wanted)
+    .filter(([member, value]) => !settingFor(policy, member) && String(value) !== String(policy[member])));
 
 /** Says which setting decides a member of the policy; undefined if none does. */
 export function settingNote(policy, member) {
   const fixed = settingFor(policy, member);
-  return fixed && el('p', { class: 'hint' }, 'The setting ', el('code', {}, fixed.Setting),
-    ` of ${fixed.Server} decides this.`);
+  return fixed
+    && el('p', { class: 'hint' }, 'The setting ', el('code', {}, fixed.Setting), ` of ${fixed.Server} decides this.`);
 }
 
 const settingFor = (policy, member) => policy.Settings.find(({ Member }) => Member === member);

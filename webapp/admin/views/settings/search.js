@@ -15,9 +15,11 @@ export const search = {
     const refresh = async () => index.replaceChildren(figures(await api.get('search'), policy.SearchInContents));
     await refresh();
     const choice = form([
-      option('Search in the contents of files',
-        { type: 'checkbox', name: 'contents', checked: policy.SearchInContents },
-        'Text, PDF, Word, Excel, PowerPoint and OpenDocument files. People find only what they may read.'),
+      option('Search in the contents of files', {
+        type: 'checkbox',
+        name: 'contents',
+        checked: policy.SearchInContents,
+      }, 'Text, PDF, Word, Excel, PowerPoint and OpenDocument files. People find only what they may read.'),
       el('p', {}, el('b', {}, 'The index holds the words of private files in plain text.'),
         ' Anyone who can read the database or its disk can read them.'),
       el('p', { class: 'hint' }, 'Each person and group can opt out on the account page, under Storage. Encrypted '

@@ -16,11 +16,14 @@ export const server = {
     const draw = () => {
       const text = search.value.trim().toLowerCase();
       const { checked } = changedOnly.control;
-      const found = all.filter((row) => (!checked || isChanged(row))
-        && `${row.Key} ${row.Value} ${row.Meaning}`.toLowerCase().includes(text));
+      const found = all.filter((row) =>
+        (!checked || isChanged(row))
+        && `${row.Key} ${row.Value} ${row.Meaning}`.toLowerCase().includes(text)
+      );
       box.replaceChildren(found.length === 0 ? el('p', { class: 'empty' }, 'No setting matches.') : '',
         ...[...new Set(found.map((row) => row.Group))].map((title, index) =>
-          group(title, found.filter((row) => row.Group === title), index === 0 || checked || text !== '')));
+          group(title, found.filter((row) => row.Group === title), index === 0 || checked || text !== '')
+        ));
     };
     draw();
     view.replaceChildren(intro('Change these settings in the options, the environment or the file '
@@ -35,9 +38,11 @@ function group(title, rows, open) {
   const changed = rows.filter(isChanged).length;
   return el('details', { class: 'settings', open },
     el('summary', {}, title, ' ', changed > 0 && el('span', { class: 'pill' }, `${changed} changed`)),
-    el('dl', {}, rows.map((row) => el('div', {},
-      el('dt', {}, el('code', {}, row.Key)),
-      el('dd', {}, row.Value ? el('code', {}, row.Value) : el('span', { class: 'soft' }, 'not set'), ' ',
-        isChanged(row) && el('span', { class: 'pill' }, ORIGINS[row.Origin])),
-      el('dd', { class: 'hint' }, row.Meaning.split('`').map((part, i) => (i % 2 ? el('code', {}, part) : part)))))));
+    el('dl', {},
+      rows.map((row) =>
+        el('div', {}, el('dt', {}, el('code', {}, row.Key)),
+          el('dd', {}, row.Value ? el('code', {}, row.Value) : el('span', { class: 'soft' }, 'not set'), ' ',
+            isChanged(row) && el('span', { class: 'pill' }, ORIGINS[row.Origin])),
+          el('dd', { class: 'hint' }, row.Meaning.split('`').map((part, i) => (i % 2 ? el('code', {}, part) : part))))
+      )));
 }

@@ -14,25 +14,41 @@ export function groupsCard(provider, tools) {
       { title: 'At the provider', kind: 'words', cell: ({ Name }) => Name },
       { title: 'People', kind: 'number', cell: ({ People }) => People },
       { title: 'Group here', cell: target },
-      { title: 'Actions', spoken: true, kind: 'actions',
-        cell: (row) => el('button', { class: 'small quiet', type: 'button', 'aria-label': `Choose: ${row.Name}`,
-          click: () => choose(provider, row, tools) }, 'Choose') },
+      {
+        title: 'Actions',
+        spoken: true,
+        kind: 'actions',
+        cell: (row) =>
+          el('button', {
+            class: 'small quiet',
+            type: 'button',
+            'aria-label': `Choose: ${row.Name}`,
+            click: () => choose(provider, row, tools),
+          }, 'Choose'),
+      },
     ], provider.groups, 'Groups appear here when their members sign in.'),
     provider.groups.some(({ IsDecided }) => !IsDecided) && el('p', { class: 'hint' }, 'A sign-in creates no group '
       + 'for the administrators, for an id, or for a name that is in use here. Choose one where a folder is needed.'));
 }
 
+/**
+ * @param {{Kind: string}} provider
+ * @param {{Name?: string, Group?: string}} mapping
+ * @param {{notify: (text: string) => void, reload: () => unknown}} tools
+ */
 function choose({ Kind }, { Name, Group }, { notify, reload }) {
   const dialog = openDialog(Name ? `The members of ${Name}` : 'Add a group');
-  dialog.show(form([
-    !Name && field('Name or id at the provider', { name: 'source', required: true, maxlength: 255, ...VERBATIM }),
-    nameField('They join this group', { value: Group, required: false }),
-    el('p', {}, 'A group that does not exist is created. One that exists opens its files to them at once. Leave the '
-      + 'field empty to ignore the provider’s group.'),
-  ], [button('Cancel', dialog.close), submit('Save')], async ({ source = Name, name }) => {
-    await api.put(`providers/${Kind}/groups`, { Name: source.trim(), Group: name || null });
-    dialog.close();
-    await reload();
-    notify(name ? `The members of ${source} join ${name}.` : `${source} is ignored.`);
-  }));
+  dialog.show(
+    form([
+      !Name && field('Name or id at the provider', { name: 'source', required: true, maxlength: 255, ...VERBATIM }),
+      nameField('They join this group', { value: Group, required: false }),
+      el('p', {}, 'A group that does not exist is created. One that exists opens its files to them at once. Leave the '
+        + 'field empty to ignore the provider’s group.'),
+    ], [button('Cancel', dialog.close), submit('Save')], async ({ source = Name, name }) => {
+      await api.put(`providers/${Kind}/groups`, { Name: source.trim(), Group: name || null });
+      dialog.close();
+      await reload();
+      notify(name ? `The members of ${source} join ${name}.` : `${source} is ignored.`);
+    }),
+  );
 }
