@@ -2,7 +2,6 @@
 # shellcheck shell=bash disable=SC2154
 
 pid_file=/run/tomcat10.pid
-start_seconds=300  # a migration can take minutes
 
 has_systemd() { [ -d /run/systemd/system ]; }
 
@@ -18,13 +17,6 @@ stop_tomcat() {
     rm -f "$state/ready"
     if has_systemd; then systemctl stop tomcat10; else kill "$(< $pid_file)"; fi
     while is_running; do sleep 0.2; done
-  fi
-}
-
-# Tomcat would start even if another program has its port.
-check_port() {
-  if (: < "/dev/tcp/$host/$port") 2> /dev/null; then
-    fail "another program uses the port $port. Stop it or choose another port, and run this script again."
   fi
 }
 
@@ -50,7 +42,7 @@ await_node() {
   until answer=$(curl -s --noproxy '*' -m 10 --fail-with-body "http://$host:$port/health/ready"); do
     sleep 1
     if [[ $answer = *'"Directory":"down"'* && -z $has_hinted ]]; then
-      echo "Waiting for the directory. If this lasts, read \"Several Tomcats\" in src/site/markdown/install.md."
+      echo "Waiting for the directory. If this lasts, read src/site/markdown/start/three-servers.md."
       grep -oP '"(Reason|Advice)":"\K[^"]+' <<< "$answer" || true
       has_hinted=yes
     fi

@@ -39,6 +39,14 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>ARCHITECTURE.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>DECISIONS.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${project.build.directory}/apidrive-sbom.json</source>
       <outputDirectory>target</outputDirectory>
       <fileMode>0644</fileMode>
@@ -66,7 +74,6 @@
       <directory>src/site</directory>
       <includes>
         <include>markdown/</include>
-        <include>resources/</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -88,8 +95,10 @@
       <directory>ops</directory>
       <includes>
         <include>%regex[(backup|failover|spread)/[a-z-]+]</include>
+        <include>apidrive</include>
         <include>container/*.sh</include>
-        <include>tomcat/install</include>
+        <include>*/install</include>
+        <include>lib/install.sh</include>
         <include>tomcat/service.sh</include>
       </includes>
       <excludes>

@@ -27,14 +27,15 @@ class ReleaseIT {
                 ln -s 'my programs/bin/apidrive' link
                 ln -s ../link bin/apidrive
                 PATH=$PWD/bin:$PATH
-                'my programs/ops/tomcat/install' --help
+                for script in 'my programs'/ops/{nginx,systemd,tomcat}/install; do "$script" --help; done
                 set +u
                 source <(apidrive generate-completion)
                 complete -p apidrive
                 """);
 
         assertThat(out).contains("_complete_apidrive");
-        assertThat(List.of("LICENSE", "README.md", "src/site/markdown/install.md", "ops/systemd/apidrive.properties",
+        assertThat(List.of("LICENSE", "README.md", "ARCHITECTURE.md", "src/site/markdown/start/debian.md",
+                "src/site/markdown/images/use-files.png", "ops/apidrive", "ops/systemd/apidrive.properties",
                 "ops/container/Containerfile", "ops/backup/dump"))
                 .allSatisfy(file -> assertThat(folder.resolve("my programs/" + file)).isRegularFile());
     }
