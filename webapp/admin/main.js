@@ -2,6 +2,7 @@
 
 import { CodeNeeded, DriveUnavailable, RETRY_PAUSE, withMessages } from '../shared/http.js';
 import { sentence } from '../shared/format.js';
+import { helpUrl } from '../shared/help.js';
 import { missingDirectory, signIn } from '../shared/session.js';
 import { loadSignOn, signOnForm } from '../shared/sign-on.js';
 import * as api from './api.js';
@@ -153,7 +154,7 @@ async function show() {
   const render = ++latestRender;
   const [wanted] = location.hash.slice(1).split('/', 1);
   const name = Object.hasOwn(VIEWS, wanted) ? wanted : 'overview';
-  const { content, place, title, header } = locate(name, VIEWS[name], location.hash.slice(wanted.length + 2));
+  const { content, place, title, help, header } = locate(name, VIEWS[name], location.hash.slice(wanted.length + 2));
   delete document.documentElement.dataset.ready;
   closeView();
   closeView = () => {};
@@ -166,6 +167,7 @@ async function show() {
     }
   }
   document.title = `${title} · API Drive`;
+  byId('help').setAttribute('href', helpUrl(help));
   notify('');
   suggestAccount();
   const view = el('div', { 'aria-busy': 'true' });

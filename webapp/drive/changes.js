@@ -5,6 +5,7 @@ import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { count, plural, sentence } from '../shared/format.js';
 import { button, confirmAction, form, openDialog, submit } from '../shared/forms.js';
+import { helpFor } from '../shared/help.js';
 import { ObjectLocked } from '../shared/http.js';
 import { numbered } from '../shared/names.js';
 import { poll } from '../shared/poll.js';
@@ -223,6 +224,7 @@ async function changeEach(items, change, outcome, undo = null) {
   const failed = [];
   const total = membersOf(items).length;
   let reason;
+  let help;
   let current;
   const progress = setInterval(() => showProgress(current.progress), PROGRESS_INTERVAL);
   for (const item of items) {
@@ -237,7 +239,10 @@ async function changeEach(items, change, outcome, undo = null) {
       (Array.isArray(result) ? result : [item]).forEach((one) => changed.push(one));
     } catch (failure) {
       failed.push(item);
-      reason ??= (!(failure instanceof ObjectLocked) && REASONS[failure.status]) || sentence(failure.message);
+      if (!reason) {
+        reason = (!(failure instanceof ObjectLocked) && REASONS[failure.status]) || sentence(failure.message);
+        help = helpFor(failure);
+      }
     }
   }
   clearInterval(progress);
@@ -247,7 +252,7 @@ async function changeEach(items, change, outcome, undo = null) {
       failed.length > 0 && `${describe(failed)} could not be ${outcome}. ${reason}`,
     ].filter(Boolean).join(' ')
       || `Nothing was ${outcome}.`,
-    { undo: undo && changed.length > 0 ? () => undo(changed) : null, stays: failed.length > 0 },
+    { undo: undo && changed.length > 0 ? () => undo(changed) : null, extra: help, stays: failed.length > 0 },
   );
   announceChange();
 }

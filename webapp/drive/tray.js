@@ -3,6 +3,7 @@
 import { el } from '../shared/dom.js';
 import { count, plural, portion, time } from '../shared/format.js';
 import { button, iconButton } from '../shared/forms.js';
+import { helpFor } from '../shared/help.js';
 import { Rate } from '../shared/transfer/rate.js';
 
 const MAX_NOTES = 100;
@@ -76,8 +77,9 @@ export function createTray(parent, { cancel, retry, close }) {
     closeButton.hidden = isBusy;
     retryButton.hidden = isBusy || failed.length === 0;
     notes.replaceChildren(
-      ...noted.slice(0, MAX_NOTES).map(({ path, state, note }) =>
-        el('li', { 'data-state': state }, path.split('/').findLast(Boolean), el('small', {}, note))
+      ...noted.slice(0, MAX_NOTES).map(({ path, state, note, failure }) =>
+        el('li', { 'data-state': state }, path.split('/').findLast(Boolean),
+          el('small', {}, note, ' ', failure && helpFor(failure)))
       ),
     );
     if (noted.length > MAX_NOTES) {

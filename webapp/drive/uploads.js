@@ -1,5 +1,5 @@
-// The queue of uploads. An item is {file, space, path, tag, size, sent, state, waiting, note}; its state is queued,
-// busy, done or failed.
+// The queue of uploads. An item is {file, space, path, tag, size, sent, state, waiting, note, failure}; its state is
+// queued, busy, done or failed.
 
 import { urlOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
@@ -16,14 +16,18 @@ import { createTray, isUnfinished, total } from './tray.js';
 
 const MAX_CONCURRENT = 5; // a browser opens six connections to a server; one is for the page
 const REDRAW_MS = 250;
-const QUEUED = { state: 'queued', sent: 0, waiting: null, note: null };
+const QUEUED = { state: 'queued', sent: 0, waiting: null, note: null, failure: null };
 const MESSAGES = {
   401: 'You are signed out. Sign in, then upload it again.',
   403: 'You may not add files to this folder.',
   507: 'There is not enough room. Delete files, or ask for more room.',
 };
 
-const failed = (failure) => ({ state: 'failed', note: MESSAGES[failure.status] ?? sentence(failure.message) });
+const failed = (failure) => ({
+  state: 'failed',
+  note: MESSAGES[failure.status] ?? sentence(failure.message),
+  failure,
+});
 
 /**
  * Uploads chosen and dropped files to `currentFolder()`, which is {Space, Path, Title} or null, with progress in the

@@ -11,7 +11,7 @@ import { acceptedBuckets } from './accepted-buckets.js';
 import { describeLimit, limitFields, limitOf } from './limit.js';
 import { CREDENTIALS, confirmRevocation } from './revocation.js';
 
-const S3_GUIDE = new URL('../../docs/s3.html', import.meta.url).href;
+const S3_GUIDE = new URL('../../docs/use/s3.html', import.meta.url).href;
 const KINDS = [
   {
     id: 'app-password',

@@ -12,7 +12,7 @@ import { date, sentence, timeOfDay } from '../../shared/format.js';
 import { CREDENTIALS, confirmRevocation } from './revocation.js';
 
 const ADDRESS = new URL('../..', import.meta.url).href.replace(/\/$/, '');
-const GUIDE = `${ADDRESS}/docs/sync-apps.html`;
+const GUIDE = `${ADDRESS}/docs/use/sync.html`;
 const SCAN_CHECK = 1_500; // ms between two checks whether the phone has scanned the code
 const RECENT = 180_000; // ms; a running app asks twice a minute, and the server records that once a minute
 

@@ -12,7 +12,7 @@ export const review = {
     return [
       head('Review', [
         'If a password, device or key was stolen, remove what the thief has made with it. ',
-        el('a', { href: '../docs/break-in.html' }, 'Read the guide'),
+        el('a', { href: '../docs/administer/break-in.html' }, 'Read the guide'),
       ]),
       el('section', { class: 'card' }, await reviewPanel({})),
     ];

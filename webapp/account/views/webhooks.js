@@ -4,12 +4,12 @@ import { el } from '../../shared/dom.js';
 import { dayAndTime, plural, sentence } from '../../shared/format.js';
 import { VERBATIM, button, confirmAction, copyField, doneButton, field, form, openDialog, select,
   submit } from '../../shared/forms.js';
+import { helpLink, helpUrl } from '../../shared/help.js';
 import { drive, send } from '../../shared/http.js';
 import { empty, head } from '../../shared/parts.js';
 import { poll } from '../../shared/poll.js';
 import { folderName, pathOf, suggester, titleOf } from './limit.js';
 
-const GUIDE = new URL('../../docs/webhooks.html', import.meta.url).href;
 const INTERVAL = 3_000; // ms
 const STATES = {
   active: ['Active', 'good'],
@@ -59,7 +59,7 @@ export const webhooks = {
       head('Webhooks', [
         'Tell a program when files in a folder change. ',
         !mayAdd && 'To add one, ask an administrator. ',
-        el('a', { href: GUIDE }, 'How it works'),
+        el('a', { href: helpUrl('docs/use/webhooks.html') }, 'How it works'),
       ], mayAdd && usable.length > 0 && button('New webhook', () => create(usable, account, refresh), 'primary')),
       failure,
       list,
@@ -183,7 +183,7 @@ function create(spaces, account, refresh) {
       });
       dialog.show(
         el('p', {}, 'Copy the secret now: it is not shown again. The receiver needs it to ',
-          el('a', { href: `${GUIDE}#verifying-a-message`, target: '_blank' }, 'verify the messages'), '.'),
+          helpLink('docs/use/webhooks.html#verify-a-message', 'verify the messages'), '.'),
         copyField('Secret', secret, 'primary'),
         doneButton(dialog),
       );

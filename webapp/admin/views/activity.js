@@ -5,6 +5,7 @@ import { files } from './activity/files.js';
 
 export const activity = {
   title: 'Activity',
+  help: 'docs/administer/administrators.html#read-the-audit-log',
   icon: 'activity',
   sections: {
     files,

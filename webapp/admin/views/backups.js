@@ -17,6 +17,7 @@ const INTERVAL = 2_000; // ms
 
 export const backups = {
   title: 'Backups',
+  help: 'docs/administer/backup.html',
   icon: 'backups',
   show: (view, tools) => (tools.place ? showFolder(view, tools) : showPlan(view, tools)),
 };

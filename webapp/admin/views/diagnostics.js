@@ -10,6 +10,7 @@ import { requests } from './diagnostics/requests.js';
 
 export const diagnostics = {
   title: 'Diagnostics',
+  help: 'docs/operate/troubleshooting.html',
   icon: 'diagnostics',
   sections: {
     requests,

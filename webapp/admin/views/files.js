@@ -19,6 +19,7 @@ const PURPOSES = {
 
 export const files = {
   title: 'Files',
+  help: 'docs/administer/take-down.html#delete-a-file',
   icon: 'folder',
   async show(view, { attempt, notify, place }) {
     if (place) {

@@ -40,6 +40,7 @@ const SOURCES = {
 
 export const overview = {
   title: 'Overview',
+  help: 'docs/administer/admin-page.html',
   icon: 'overview',
   async show(view, tools) {
     /** @type {Answers} */

@@ -17,6 +17,7 @@ const USED = {
 
 export const people = {
   title: 'People',
+  help: 'docs/administer/invite.html',
   icon: 'people',
   async show(view, tools) {
     const [all, { Providers }] = await Promise.all([api.get('accounts'), api.get('providers')]);

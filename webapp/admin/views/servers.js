@@ -20,6 +20,7 @@ const SLOW_POLL_MS = 10_000;
 
 export const servers = {
   title: 'Servers',
+  help: 'docs/operate/add-server.html',
   icon: 'server',
   async show(view, tools) {
     const { attempt, notify } = tools;

@@ -11,6 +11,7 @@ const isStopped = ({ State }) => State === 'stopped';
 
 export const shares = {
   title: 'Shares',
+  help: 'docs/administer/take-down.html#delete-a-link',
   icon: 'link',
   async show(view, { attempt, notify, reload }) {
     let all = [];

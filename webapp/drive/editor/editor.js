@@ -3,6 +3,7 @@
 import { el } from '../../shared/dom.js';
 import { sentence } from '../../shared/format.js';
 import { button, iconButton, openDialog } from '../../shared/forms.js';
+import { helpFor } from '../../shared/help.js';
 import { temporaryUrl } from '../../shared/preview/source.js';
 import { account } from '../account.js';
 import { TextFile } from './text-file.js';
@@ -80,7 +81,7 @@ export class Editor {
       });
       this.#notice.textContent = other ? conflictText(other, this.#file.name) : '';
     } catch (failure) {
-      this.#notice.replaceChildren(`Your text is not saved. ${sentence(failure.message)}`,
+      this.#notice.replaceChildren(`Your text is not saved. ${sentence(failure.message)}`, helpFor(failure) ?? '',
         button('Download my text', () => this.#download()));
     }
     this.#showState();

@@ -12,8 +12,8 @@ import { rememberPlace, returnAddress } from '../../provider-trip.js';
 
 const ROOT = new URL('../../../', import.meta.url).href;
 const CLOUDS = drive('storage/clouds');
-const SIGN_IN_HINT = 'A cloud account that you connect for your own files can also sign you in, until you change '
-  + 'your password.';
+const SIGN_IN_HINT = 'A cloud account that you connect for your own files can also sign you in, until you remove '
+  + 'it here.';
 const NO_PORT = 'This drive accepts no computers yet. Its operator must first open a port for them, with the setting '
   + 'APIDRIVE_MEMBER_TLS_PORT, and restart the server.';
 const text = (label, name, attributes = {}) => field(label, { name, required: true, ...VERBATIM, ...attributes });
@@ -98,7 +98,7 @@ function connect({ Url }, { Space, IsShared }) {
 /** The commands that add a computer, or why they would fail. */
 async function computer({ Space, IsShared }, back) {
   const guide = el('p', {},
-    el('a', { href: `${ROOT}docs/members.html`, target: '_blank' }, 'More about lending disk space'));
+    el('a', { href: `${ROOT}docs/administer/desktops.html`, target: '_blank' }, 'More about lending disk space'));
   const obstacle = await send('GET', drive('storage/members'))
     .then(({ IsPortOpen }) => !IsPortOpen && NO_PORT, (failure) => sentence(failure.message));
   if (obstacle) {

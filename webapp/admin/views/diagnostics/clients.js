@@ -7,6 +7,7 @@ import { strangersCard } from './strangers.js';
 
 export const clients = {
   title: 'Clients',
+  help: 'docs/administer/public-access.html#limit-what-strangers-store',
   async show(view, { attempt, notify, reload }) {
     const [found, strangers] = await Promise.all([api.get('clients'), strangersCard({ attempt, notify, reload })]);
     const client = el('input', {

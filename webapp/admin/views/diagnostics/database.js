@@ -6,6 +6,7 @@ import { ago, at, bytes, count, ms, plural } from '../../format.js';
 
 export const database = {
   title: 'Database',
+  help: 'docs/operate/dba.html',
   async show(view, { reload }) {
     const found = await api.get('database');
     const connected = found.Connections.reduce((total, group) => total + group.Count, 0);

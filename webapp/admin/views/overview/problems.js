@@ -12,9 +12,6 @@ import { freeDeleted } from '../files.js';
 import { missingCopies } from '../servers/copies.js';
 import { addServer, forget } from '../servers/dialogs.js';
 
-const GUIDE = ['What to do', '../docs/health.html#what-to-do'];
-const STORAGE_GUIDE = ['What to do', '../docs/storage.html#when-a-store-fails'];
-const PAGES_GUIDE = ['What to do', '../docs/damaged-pages.html'];
 const REPAIRS = ['Show repairs', '#diagnostics/repair'];
 const SERVERS = ['Show servers', '#servers'];
 const PILLS = { ok: 'pill', warning: 'pill warm', unknown: 'pill faint', critical: 'pill bad' };
@@ -30,7 +27,10 @@ export function problemsOf(checks, known, tools) {
     text: check.Advice,
     note: check.Name === 'directory' ? directory && whereabouts(directory) : reporters(check),
     progress: check.Name === 'copies' && here && repair ? missingCopies(repair.Copies, here.Members)?.progress : null,
-    actions: actionsOf(known, tools)[check.Name] ?? [GUIDE],
+    actions: [
+      ...actionsOf(known, tools)[check.Name] ?? [],
+      ['What to do', `../docs/operate/health.html#${check.Name}`],
+    ],
   }));
 }
 
@@ -66,7 +66,7 @@ export const checksCard = (checks) =>
       },
     ], checks, '', ({ Name }) => Name));
 
-/** The buttons that settle each check. */
+/** The buttons that settle a check, for the checks that have any. */
 function actionsOf({ here, repair, servers = [] }, tools) {
   const dead = servers.filter(({ State }) => State === 'dead');
   const free = ['Free deleted files', () => freeDeleted(tools)];
@@ -76,18 +76,13 @@ function actionsOf({ here, repair, servers = [] }, tools) {
     api.post('clock/confirm', { Now: new Date().toISOString() })
       .then(() => tools.notify('The drive goes by the calendar again.'));
   return {
-    directory: [['What to do', '../docs/operations.html#when-the-directory-is-away']],
     disk: [['Show files', '#files'], free],
     slots: [free, add],
     servers: [dead.length === 1 ? ['Forget it', () => forget(dead[0], tools)] : SERVERS],
     reports: [SERVERS],
-    'directory-pages': [PAGES_GUIDE],
-    'chunk-pages': [PAGES_GUIDE],
     chunks: [REPAIRS],
     copies: [repair && repair.Copies.Possible < repair.Copies.Wanted ? add : REPAIRS],
-    pieces: [STORAGE_GUIDE],
-    stores: [STORAGE_GUIDE],
-    clock: [['What to do', '../docs/operations.html#a-wrong-clock'], ['The date is right', confirmDate]],
+    clock: [['The date is right', confirmDate]],
     dump: [['Dump now', () => runJob({ Name: 'directory-dump' }, tools)]],
     jobs: [['Show jobs', '#diagnostics/jobs']],
     requests: [['Show requests', '#diagnostics/requests']],

@@ -23,7 +23,7 @@ const setupMistake = ({ Kind, Title, Text }) => ({
   key: `setup ${Kind}`,
   title: Title,
   text: Text,
-  actions: [['What to do', '../docs/install.html#warnings-about-the-installation']],
+  actions: [['What to do', '../docs/operate/troubleshooting.html#warnings-about-the-installation']],
 });
 
 const keptForOthers = (owners) => ({

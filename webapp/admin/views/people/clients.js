@@ -33,7 +33,7 @@ export async function showClients({ Name, DisplayName }) {
     dialog.show(rows.length > 0
       ? el('ul', { class: 'invited clients' }, rows)
       : el('p', {}, 'No device, key or session uses this account.'),
-      el('p', {}, el('a', { href: '../docs/stolen-laptop.html', target: '_blank' }, 'If a laptop was stolen')),
+      el('p', {}, el('a', { href: '../docs/use/stolen-laptop.html', target: '_blank' }, 'If a laptop was stolen')),
       doneButton(dialog));
   }
   draw(first);

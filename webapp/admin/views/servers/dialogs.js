@@ -1,6 +1,7 @@
 // The dialogs that add and forget servers.
 
 import { button, copyField, doneButton, form, isLoopback, openDialog, option, submit } from '../../../shared/forms.js';
+import { helpLink } from '../../../shared/help.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { el } from '../../dom.js';
@@ -9,20 +10,25 @@ import { host } from './table.js';
 export async function addServer() {
   const [{ Url }, { Name, Closed }] = await Promise.all([api.get('node'), api.get('network')]);
   const dialog = openDialog('Add a server');
-  const guide = el('a', { href: '../docs/network.html' }, 'how to set up a network');
   const warning = isLoopback(Url)
     && el('p', { class: 'notice' },
       `Other machines cannot reach this server at ${Url}. To add one, first restart this server with `, ...address(),
       '.');
   if (!Closed) {
-    dialog.show(el('p', {}, 'This network is open, so a new server needs no token. Read ', guide, '.'), warning,
+    dialog.show(
+      el('p', {}, 'This network is open, so a new server needs no token. Read ',
+        helpLink('docs/operate/open-network.html', 'how to join an open network'), '.'),
+      warning,
       copyField('Command', `java -jar apidrive.war serve --open-network true --network ${Name} --join ${Url}`,
-        'primary'), doneButton(dialog));
+        'primary'),
+      doneButton(dialog),
+    );
     return;
   }
   dialog.show(
     form([
-      el('p', {}, 'A new server joins with a token. Before you add the first one, read ', guide, '.'),
+      el('p', {}, 'A new server joins with a token. Before you add the first one, read ',
+        helpLink('docs/operate/add-server.html', 'how to add a server'), '.'),
       warning,
       option('Storage only', { type: 'checkbox', name: 'storage' },
         'It stores copies, but cannot open private files. People cannot sign in there.'),

@@ -50,7 +50,7 @@ function confinement({ IsConfined, Reason }) {
   return IsConfined
     ? 'confined: it reads uploads without this server’s keys, data and network'
     : el('span', {}, el('strong', {}, 'not confined'), ` (${Reason}). A harmful upload could reach the keys. `,
-      el('a', { href: '../docs/previews.html#confine-the-parser' }, 'What to do'));
+      el('a', { href: '../docs/operate/security.html#confine-the-parser' }, 'What to do'));
 }
 
 function converter({ Program, DebianPackage, Files, IsInstalled }, { IsConfined, AllowsUnconfinedConverters }) {

@@ -13,6 +13,7 @@ const MAX_POLLS = 60;
 
 export const ldap = {
   title: 'LDAP',
+  help: 'docs/administer/ldap.html',
   async show(view, tools) {
     const [{ Settings, Defaults, LastRun }, { Providers }] = await Promise.all(['ldap', 'providers'].map(api.get));
     const isOff = Providers.some(({ Kind, IsOff }) => Kind === 'ldap' && IsOff);
@@ -21,7 +22,7 @@ export const ldap = {
     view.replaceChildren(
       el('div', { class: 'sign-on' },
         intro('People sign in with the name and password that they have in your company’s LDAP or Active Directory.',
-          el('a', { href: '../docs/ldap.html', target: '_blank' }, 'How to set it up')),
+          el('a', { href: '../docs/administer/ldap.html', target: '_blank' }, 'How to set it up')),
         isOff
           && el('p', { class: 'notice bad' },
             'Signing in with LDAP is turned off. Check the settings, then save them to turn it on.'),

@@ -7,6 +7,7 @@ import { card, el, intro } from '../../dom.js';
 
 export const links = {
   title: 'Links',
+  help: 'docs/use/link.html',
   async show(view, { notify, reload }) {
     const [policy, { Count }] = await Promise.all([api.get('policy'), api.get('shares/old-links')]);
     const choices = form([

@@ -16,6 +16,7 @@ const isFailing = ({ Failure, SentAt }) =>
 
 export const mail = {
   title: 'E-mail',
+  help: 'docs/administer/email.html',
   async show(view, tools) {
     const status = await api.get('mail');
     view.replaceChildren(
@@ -30,7 +31,7 @@ const setUpCard = () =>
     el('p', {}, 'Everything works without one: you copy the links of invitations and resets, and send them yourself. '
       + 'To send e-mail, give these settings to all servers and restart them:'),
     el('pre', { tabindex: 0 }, el('code', {}, EXAMPLE)),
-    el('p', {}, el('a', { href: '../docs/accounts.html#e-mail' }, 'More about e-mail')));
+    el('p', {}, el('a', { href: '../docs/administer/email.html' }, 'More about e-mail')));
 
 function serverCard(status) {
   const { Server, From, Url, SentAt, Failure } = status;

@@ -14,6 +14,7 @@ const OLDER_PROTOCOLS = [
 
 export const rules = {
   title: 'Rules',
+  help: 'docs/administer/public-access.html',
   async show(view, { notify, reload }) {
     const policy = await api.get('policy');
     const group = (member, legend, ...fields) =>

@@ -9,6 +9,7 @@ const REFRESH_MS = 5_000;
 
 export const search = {
   title: 'Search',
+  help: 'docs/use/search.html',
   async show(view, { attempt, notify, reload }) {
     const policy = await api.get('policy');
     const index = el('div');

@@ -7,6 +7,7 @@ import { el, intro } from '../../dom.js';
 
 export const secondFactor = {
   title: 'Second factor',
+  help: 'docs/administer/administrators.html#require-a-second-factor',
   async show(view, { notify, reload }) {
     const [{ RequiredFor }, accounts] = await Promise.all([api.get('second-factor'), api.get('accounts')]);
     const people = accounts.filter(({ IsGroup, IsDisabled }) => !IsGroup && !IsDisabled);

@@ -8,6 +8,7 @@ const ORIGINS = { option: 'option', environment: 'environment', file: 'propertie
 
 export const server = {
   title: 'This server',
+  help: 'docs/reference/settings.html',
   async show(view) {
     const all = await api.get('settings');
     const search = el('input', { type: 'search', placeholder: 'Search settings', 'aria-label': 'Search settings' });

@@ -9,6 +9,7 @@ import { linkedCard, waitingCard } from './sign-on/people.js';
 
 export const signOn = {
   title: 'Single sign-on',
+  help: 'docs/administer/single-sign-on.html',
   async show(view, tools) {
     const state = await api.get('providers');
     const hasOidc = state.Providers.some(({ Kind }) => Kind === 'oidc');
@@ -19,8 +20,8 @@ export const signOn = {
     view.replaceChildren(
       el('div', { class: 'sign-on' },
         intro('People sign in with their account of the company. Their groups follow it.',
-          el('a', { href: '../docs/single-sign-on.html', target: '_blank' }, 'Steps for Keycloak and Entra ID')),
-        providers.filter(({ IsOff }) => IsOff).map(offNotice),
+          el('a', { href: '../docs/administer/single-sign-on.html', target: '_blank' },
+            'Steps for Keycloak and Entra ID')), providers.filter(({ IsOff }) => IsOff).map(offNotice),
         providers.map((provider) => waitingCard(provider, tools)), oidcCard(settings, tools),
         providers.flatMap((provider) => [groupsCard(provider, tools), linkedCard(provider, tools)]),
         providers.length > 0 && rulesCard(state, hasOidc, tools)),

@@ -9,6 +9,7 @@ import { openReview } from '../people/lock.js';
 
 export const tokens = {
   title: 'Tokens',
+  help: 'docs/administer/administrators.html#create-a-token-for-a-script',
   async show(view, { attempt, notify, reload }) {
     const all = await api.get('tokens');
     const revoke = async (row) => {

@@ -16,8 +16,10 @@ import java.util.function.Supplier;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.config.SettingGroup;
 import apidrive.common.config.Settings;
 import apidrive.common.job.Futures;
+import apidrive.common.problem.HelpPage;
 import apidrive.common.sql.Outage;
 import apidrive.postgres.database.NodeDatabase;
 import com.google.common.base.Throwables;
@@ -85,7 +87,8 @@ public final class NodeListener implements ServletContextListener {
         try {
             started.get((isFailFast ? UNLIMITED : startTimeout).toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            LOG.warn("The node has not started yet. Requests are answered 503 until it has.");
+            LOG.warn("The node has not started yet. Requests are answered 503 until it has. {}",
+                    HelpPage.hint(HelpPage.FAILED_START));
         } catch (ExecutionException e) {
             if (isFailFast) {
                 throw Futures.cause(e);
@@ -124,6 +127,10 @@ public final class NodeListener implements ServletContextListener {
         } catch (Exception | Error e) {
             filter.setUnavailableReason("the node could not start; its log says why");
             logFailure(e, isFailFast);
+            if (!isFailFast) {
+                LOG.warn(HelpPage.hint(e instanceof ConfigException ? SettingGroup.GENERAL_PAGE
+                        : HelpPage.FAILED_START));
+            }
             started.completeExceptionally(e);
         }
     }

@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
 
 /** {@code status}: reports the health of the drive in the words of the admin page. */
 @Command(name = "status", mixinStandardHelpOptions = true, description = {
-    "Says whether the drive is healthy, how many machines may fail, and what needs attention.",
+    "Says whether the drive is healthy, and what needs attention.",
+    "Also says how many machines may fail.",
     "Exits with 4 if there is a warning, and with 1 if a check is unknown or critical."})
 final class StatusCommand extends Subcommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -51,6 +52,8 @@ final class StatusCommand extends Subcommand {
         out().printf("%n%s: %s%n", UpperCase.of(Table.value(check, "Result")), Table.value(check, "Reason"));
         if (!has(check, Result.OK)) {
             out().println("  " + Table.value(check, "Advice"));
+            out().println("  What to do: " + admin.server() + "/docs/operate/health.html#"
+                    + Table.value(check, "Name"));
         }
         out().printf("  Checked%s %s ago (%s).%n", Table.printable(where),
                 Phrases.span(Duration.ofSeconds(check.number("AgeSeconds").orElse(0))), Table.value(check, "Name"));

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Turns every failure into an RFC 9457 document in the client's format. The texts for an unknown route, method or
  * media type are those of the original API Drive. An unexpected failure gives 500, with an {@code instance} id that is
- * also logged.
+ * also logged. In the native API, the member {@code Help} is the path of the page that says what to do.
  */
 public final class ProblemAnswers {
     /** A request attribute: unlike the store of a chunk, the request may have another result if it is repeated. */
@@ -37,6 +37,9 @@ public final class ProblemAnswers {
     private static final String PROBLEM_JSON = "application/problem+json";
     /** The part of a path that may be logged: an id or name that follows can give access to data. */
     private static final Pattern ROUTE = Pattern.compile("/api/[a-z]+/[a-z-]+");
+    /** The paths of the native API, without the two routes of the original API Drive. */
+    private static final Pattern NATIVE =
+            Pattern.compile("/(api|health|s)/(?!drive/(store|retrieve)/?$)", Pattern.CASE_INSENSITIVE);
     private static final Duration DEFAULT_RETRY = Duration.ofSeconds(1);  // for a 503 whose cause names no time
 
     private ProblemAnswers() {
@@ -128,6 +131,9 @@ public final class ProblemAnswers {
     }
 
     private static Answer answer(Problem problem, Document document, HttpServletRequest request) {
+        if (NATIVE.matcher(RequestPath.of(request)).lookingAt()) {
+            document.with("Help", request.getContextPath() + "/" + problem.help());  // a proxy may change the host
+        }
         Format format = ContentNegotiation.of(request);
         return Answer.of(problem.status())
                 .body(format == Format.BSON ? Format.BSON_TYPE + Answer.CHARSET : PROBLEM_JSON,

@@ -24,7 +24,7 @@ record Change(ServerUrl server, Supplier<CompletableFuture<ServerResponse>> requ
 
     private static final int MAX_ATTEMPTS = 3;
     private static final ServerResponse SUCCESS =
-            new ServerResponse(204, HttpHeaders.of(Map.of(), (name, value) -> true), new byte[0], null);
+            new ServerResponse(null, 204, HttpHeaders.of(Map.of(), (name, value) -> true), new byte[0], null);
 
     /** What the drive shows after an attempt. */
     enum Outcome {

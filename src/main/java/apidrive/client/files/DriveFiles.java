@@ -237,7 +237,7 @@ public final class DriveFiles {
     public static ServerResponse requireSuccess(DrivePath path, ServerResponse answer) {
         if (answer.status() == BAD_REQUEST && answer.problem().isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, Table.printable(path.toString()) + ": the web server refuses "
-                    + "this path; see 'Special characters' in the documentation of files");
+                    + "this path; see /docs/reference/limits.html#special-characters on the server");
         }
         if (answer.status() == PRECONDITION_FAILED) {
             throw new FileChanged(path);

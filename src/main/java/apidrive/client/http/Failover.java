@@ -144,7 +144,8 @@ final class Failover {
         Map<String, List<String>> headers = new HashMap<>(answer.headers().map());
         headers.replaceAll((name, values) -> !URL_HEADERS.contains(name.toLowerCase(Locale.ROOT)) ? values
                 : values.stream().map(url -> onServer(node, url)).toList());
-        return ServerResponse.of(answer.status(), HttpHeaders.of(headers, (name, value) -> true), answer.body());
+        return ServerResponse.of(answer.url(), answer.status(), HttpHeaders.of(headers, (name, value) -> true),
+                answer.body());
     }
 
     private String onServer(ServerUrl node, String url) {

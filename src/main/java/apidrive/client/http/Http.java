@@ -231,7 +231,8 @@ public final class Http implements Closeable {
             if (failure != null) {
                 answer.completeExceptionally(failure);
             } else {
-                answer.complete(ServerResponse.of(response.statusCode(), response.headers(), response.body()));
+                answer.complete(ServerResponse.of(response.uri(), response.statusCode(), response.headers(),
+                        response.body()));
             }
         });
         answer.whenComplete((done, failure) -> {

@@ -1,5 +1,6 @@
 package apidrive.client.http;
 
+import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +15,11 @@ import apidrive.common.wire.Format;
 /**
  * The response of a server.
  *
+ * @param url    where the request went; null if this is no whole HTTP response
  * @param body   the complete body
  * @param result the parsed document if this is one result of a batch; otherwise null
  */
-public record ServerResponse(int status, HttpHeaders headers, byte[] body, Document result) {
+public record ServerResponse(URI url, int status, HttpHeaders headers, byte[] body, Document result) {
     private static final int MAX_DETAIL_CHARS = 200;
     private static final int OK = 200;
     private static final int UNAUTHORIZED = 401;
@@ -27,8 +29,8 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
     private static final int MAX_REPLICAS = 16;
     private static final byte[] NO_BODY = new byte[0];
 
-    static ServerResponse of(int status, HttpHeaders headers, byte[] body) {
-        return new ServerResponse(status, headers, body, null);
+    static ServerResponse of(URI url, int status, HttpHeaders headers, byte[] body) {
+        return new ServerResponse(url, status, headers, body, null);
     }
 
     /** Converts one result of a batch. A problem document contains its status and when to retry. */
@@ -36,7 +38,7 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
         OptionalLong wait = result.number("RetryAfter");
         Map<String, List<String>> headers = wait.isEmpty() ? Map.of()
                 : Map.of("Retry-After", List.of(Long.toString(wait.getAsLong())));
-        return new ServerResponse((int) result.number("status").orElse(OK),
+        return new ServerResponse(null, (int) result.number("status").orElse(OK),
                 HttpHeaders.of(headers, (name, value) -> true), NO_BODY, result);
     }
 
@@ -74,9 +76,10 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
         return result != null ? result : format().readDocument(body);
     }
 
-    /** Returns the status and the server's message, on one line without control characters. */
+    /** Returns the status, the server's message and any help, on one line without control characters. */
     public String describe() {
-        return ("status " + status + detail().map(detail -> ", " + detail).orElse("")).replaceAll("\\p{Cntrl}+", " ");
+        return ("status " + status + detail().map(detail -> ", " + detail).orElse("")
+                + help().map(page -> " (see " + page + ")").orElse("")).replaceAll("\\p{Cntrl}+", " ");
     }
 
     /** Returns the problem in the body; empty if there is none or its type is unknown. */
@@ -90,6 +93,18 @@ public record ServerResponse(int status, HttpHeaders headers, byte[] body, Docum
 
     private static List<String> texts(List<?> values) {
         return values.stream().filter(String.class::isInstance).map(String.class::cast).toList();
+    }
+
+    /** The address of the help, if the problem has a guide. For other problems the message says enough. */
+    private Optional<URI> help() {
+        if (url == null || problem().flatMap(Problem::guide).isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return document().text("Help").map(url::resolve);
+        } catch (IllegalArgumentException | ProblemException e) {
+            return Optional.empty();
+        }
     }
 
     private Optional<String> detail() {

@@ -1,8 +1,9 @@
 package apidrive.common.config;
 
 /**
- * Every setting, by {@link SettingGroup}, as in {@code src/site/markdown/settings.md}. A setting exists only if two
- * operators need different values. One that is taken out of a release becomes a {@link RemovedSetting}.
+ * Every setting, by {@link SettingGroup}, from which {@code docs/reference/settings.html} is generated. A setting
+ * exists only if two operators need different values. One that is taken out of a release becomes a
+ * {@link RemovedSetting}.
  */
 public enum Setting implements SettingName {
     DATA("~/.apidrive", "The node's own folder, with its keys, the embedded PostgreSQL and its passwords"),
@@ -116,12 +117,12 @@ public enum Setting implements SettingName {
     STORE_REPAIR_DELAY("12h", "How long a desktop member or cloud may be unreachable before its pieces are rebuilt "
             + "in other stores, 1s to 30d"),
     MEMBER_TLS_PORT("", "Port to which desktop members connect with TLS, usually 8766; empty: none"),
-    MEMBER_PORT("", "Port to which Cloudstrype's array client connects without TLS, usually 8765; empty: none"),
     MEMBER_HOST("0.0.0.0", "Address that MEMBER_TLS_PORT and MEMBER_PORT listen on"),
     MEMBER_URLS("", "Addresses at which desktop members reach this node, such as ssl://a.example.org:8766, "
             + "comma-separated; empty: its ports on the host of URL"),
     ALLOW_PRIVATE_CLOUDS("false", "Whether users may add clouds and webhooks with loopback and private addresses, or "
             + "without TLS; they can then make this node send requests to its own network"),
+
     DROPBOX_CLIENT_ID("", "Client id of your app at Dropbox; empty: Dropbox is not offered"),
     DROPBOX_CLIENT_SECRET("", "Client secret of that app"),
     DROPBOX_URLS("", "Other addresses than the usual ones, comma-separated: authorize=URL, token=URL, api=URL, "
@@ -138,6 +139,7 @@ public enum Setting implements SettingName {
     BOX_URLS("", "Other addresses of Box, written like DROPBOX_URLS"),
 
     SOS_STRICT("true", "Whether an SOS id of 40 hexadecimal digits must be the SHA-1 of the bytes"),
+
     DTFC_HTTPS("false", "Whether the dtfc protocol redirects a GET to https; health checks, dtfc servers and "
             + "requests from this machine are exempt"),
     DTFC_PERMANENT_DELETES("false", "Whether bytes that a dtfc client deleted are refused when a dtfc client stores "
@@ -150,6 +152,7 @@ public enum Setting implements SettingName {
             + "client requests a file that no node has, it is fetched from the first server that has it"),
     DTFC_COUCHDB("", "URL of a CouchDB; for clients with a session there (AuthSession cookie), DTFC_TRANSFERS "
             + "applies per user instead of per address; empty: none"),
+
     HIFADHI_INSTANCE_NAME("", "Name of this node as a Hifadhi instance: 1 to 128 characters, without @ and slashes; "
             + "empty: UNNAMED, or the name of the node that has the files"),
     HIFADHI_SHARD_KEY("", "Key that Hifadhi clients and instances send in the header SHARD-KEY, in ASCII; empty: "
@@ -160,7 +163,9 @@ public enum Setting implements SettingName {
     HIFADHI_CACHE_LIMIT("40", "GiB reserved for caching files from other Hifadhi instances, 0 to 1000000; at most a "
             + "quarter of the capacity is used"),
     HIFADHI_HOME_PAGE("false", "Whether / shows Hifadhi's landing page; the web page of the drive is then at "
-            + "/index.html");
+            + "/index.html"),
+
+    MEMBER_PORT("", "Port to which Cloudstrype's array client connects without TLS, usually 8765; empty: none");
 
     private final String defaultValue;
     private final String meaning;

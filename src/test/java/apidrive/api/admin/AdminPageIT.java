@@ -6,6 +6,7 @@ import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.storeObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,6 +66,17 @@ class AdminPageIT {
     @BeforeEach
     void signIn() {
         browser.signIn(node);
+    }
+
+    @Test
+    void each_view_links_to_a_guide_that_exists() {
+        for (String view : VIEWS) {
+            browser.show(view);
+            TestClient.of(node).get(URI.create(browser.find("#help").getDomProperty("href")).getPath()).is(200);
+        }
+        browser.show("settings/mail");
+
+        assertThat(browser.find("#help").getDomProperty("href")).endsWith("/docs/administer/email.html");
     }
 
     @Test

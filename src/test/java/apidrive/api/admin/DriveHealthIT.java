@@ -56,7 +56,8 @@ class DriveHealthIT {
                 awaitCheck(admin, "disk", "critical");
                 Cli.Run status = Cli.run("status", "--server", first.uri(""), "--token-file", token);
                 assertThat(status.code()).isEqualTo(ExitCode.FAILED);
-                assertThat(status.out()).contains("The disk of " + name + " is full");
+                assertThat(status.out()).contains("The disk of " + name + " is full",
+                        first.uri("/docs/operate/health.html") + "#disk");
             }
         }
     }

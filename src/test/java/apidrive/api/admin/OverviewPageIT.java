@@ -101,6 +101,8 @@ class OverviewPageIT {
         browser.show("overview");
         browser.awaitText("The space “mara” is nearly full");
         assertThat(browser.text()).contains(" is read-only").doesNotContain("healthy");
+        assertThat(browser.find("[data-key=membership] a").getDomProperty("href"))
+                .endsWith("/docs/operate/health.html#membership");
         assertThat(browser.violations()).isEmpty();
         browser.screenshot("admin-attention");
 

@@ -213,6 +213,8 @@ class DriveUploadsIT extends PageFixture {
         try {
             browser.choose("#upload-folder", scans);
             assertThat(awaitTray("1 file not uploaded")).contains("There is not enough room");
+            assertThat(browser.find(".upload-tray a").getDomProperty("href"))
+                    .isEqualTo(node.uri("/docs/use/free-space.html").toString());
         } finally {
             administrator.json("PUT", "/api/admin/spaces/mara", "Quota", Integer.MAX_VALUE);
         }

@@ -216,7 +216,8 @@ class LoginIT {
         byte[] data = Cli.bytes(LARGE, 1);
         Path film = Files.write(folder.resolve("film"), data);
         admin.json("PUT", "spaces/small", "Quota", 2);
-        assertThat(failure("ada", "cp", file("short"), "drive:@small/")).contains("507");
+        assertThat(failure("ada", "cp", file("short"), "drive:@small/"))
+                .contains("507", node.uri("/docs/reference/errors.html") + "#quota-exceeded");
         assertThat(failure("ada at peer", "cp", film, "drive:@small/")).contains("507");
         String uploads = "SELECT count(*) FROM directory.upload WHERE length = " + LARGE;
         assertThat(peer.requests("/api/drive/upload")).isZero();
