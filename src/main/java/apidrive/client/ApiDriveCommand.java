@@ -52,6 +52,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         "Paths on the drive look like drive:/photos, or drive:@team/plans for a group."},
         mixinStandardHelpOptions = true, versionProvider = Version.class, exitCodeListHeading = "%nExit codes:%n",
         synopsisSubcommandLabel = "COMMAND",
+        footer = "%n'apidrive help COMMAND' explains one command, 'apidrive commands -l' all.",
         subcommands = {LoginCommand.class, LogoutCommand.class, CpCommand.class, SyncCommand.class, LsCommand.class,
             MvCommand.class, RmCommand.class, RestoreCommand.class, RewindCommand.class, MkdirCommand.class,
             CatCommand.class, SpacesCommand.class, ShareCommand.class, SharesCommand.class, UnshareCommand.class,
@@ -63,18 +64,18 @@ import picocli.CommandLine.UnmatchedArgumentException;
             SyncReplicasCommand.class, FsckCommand.class, VersionCommand.class, CommandsCommand.class,
             FlagsCommand.class, DesktopCommand.class, GenerateCompletion.class, HelpCommand.class})
 public final class ApiDriveCommand {
-    /** Includes the commands that the launcher adds. */
-    private static final List<Group> COMMANDS = List.of(
-            new Group("Everyday commands", "login", "ls", "cp", "sync", "mv", "rm", "restore", "share"),
-            new Group("More for files", "find", "mkdir", "cat", "rewind", "shares", "edit-share", "unshare", "get",
-                    "spaces", "logout"),
-            new Group("Keys and storage", "encryption", "access-key", "webhook", "storage", "member"),
-            new Group("Server", "serve", "demo", "admin-link", "migrate", "status", "slots"),
-            new Group("Network", "servers", "join-token", "join", "drain", "state", "keys"),
-            new Group("Repair", "fsck", "sync-replicas", "directory"),
-            new Group("Backup", "backup", "bring-back", "restore-backup", "export"),
-            new Group("Chunks and manifests (not for drive: paths)", "put", "get", "renew", "verify", "replicate"),
-            new Group("Other"));
+    /** The ten commands that the help describes. The launcher adds some of them, and some of the others. */
+    public static final Group EVERYDAY_COMMANDS = new Group("Everyday commands",
+            "login", "ls", "cp", "sync", "rm", "share", "serve", "admin-link", "status", "backup");
+    /** All other commands, which the help only names. */
+    public static final List<Group> MORE_COMMANDS = List.of(
+            new Group("Files", "mv", "mkdir", "cat", "find", "get", "restore", "rewind", "spaces", "logout"),
+            new Group("Sharing and keys", "shares", "edit-share", "unshare", "access-key", "webhook", "encryption"),
+            new Group("Servers", "demo", "migrate", "servers", "join-token", "join", "drain", "state", "keys"),
+            new Group("Storage and repair", "storage", "member", "slots", "fsck", "sync-replicas"),
+            new Group("Recovery", "bring-back", "restore-backup", "export", "directory"),
+            new Group("Chunks and manifests", "put", "renew", "verify", "replicate"),
+            new Group("This program", "help", "commands", "flags", "version", "generate-completion"));
     private static final List<Group> OPTIONS = List.of(
             new Group("Options"),
             new Group("Connection", "server", "token-file", "writer-token-file", "connections", "timeout",
@@ -99,7 +100,7 @@ public final class ApiDriveCommand {
         commands.registerConverter(DrivePath.class, text -> convert(text, DrivePath::parse));
         commands.registerConverter(Duration.class, new DurationConverter());
         commands.getCommandSpec().usageMessage().exitCodeList(exitCodes());
-        GroupedHelp.groupCommands(commands.getCommandSpec(), COMMANDS);
+        GroupedHelp.groupCommands(commands.getCommandSpec(), EVERYDAY_COMMANDS, MORE_COMMANDS);
         commands.setParameterExceptionHandler(ApiDriveCommand::usageError);
         commands.setExecutionExceptionHandler((failure, command, parsed) -> {
             command.getErr().println("apidrive: "

@@ -21,7 +21,7 @@ final class FlagsCommand extends Subcommand {
     @Override
     public Integer call() {
         PrintWriter out = out();
-        for (OptionSpec option : selectedCommand().options()) {
+        for (OptionSpec option : selectedCommand().options().stream().filter(one -> !one.hidden()).toList()) {
             out.println(String.join(", ", option.names())
                     + (option.arity().max() == 0 ? "" : "=" + option.paramLabel()) + "\t"
                     + String.join(" ", option.description()).replace("%%", "%"));

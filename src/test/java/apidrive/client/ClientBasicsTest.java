@@ -186,12 +186,12 @@ class ClientBasicsTest {
     }
 
     @Test
-    void help_begins_with_the_eight_everyday_commands() {
+    void help_begins_with_the_everyday_commands() {
         String help = Cli.run("--help").out();
 
         assertThat(help.split("\\R\\R")[1].lines().filter(line -> line.matches("  \\S.*"))
                 .map(line -> line.strip().split(" ")[0]))
-                .containsExactly("login", "ls", "cp", "sync", "mv", "rm", "restore", "share");
+                .containsExactly("login", "ls", "cp", "sync", "rm", "share", "status");
         assertThat(Cli.run().err()).as("without arguments").isEqualTo(help);
     }
 

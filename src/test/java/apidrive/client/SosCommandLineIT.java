@@ -124,7 +124,8 @@ class SosCommandLineIT {
             assertThat(Cli.run("version", verbose).out().lines()).hasSize(2).last().satisfies(line ->
                     assertThat(line).startsWith("Runs with Java " + Runtime.version() + " on "));
         }
-        assertThat(Cli.run("help").out()).contains("replicate", "Copies chunks that have too few copies");
+        assertThat(Cli.run("help").out()).contains("replicate");
+        assertThat(Cli.run("commands", "-l").out()).contains("replicate", "Copies chunks that have too few copies");
         assertThat(Cli.run("commands").out().lines()).isSorted()
                 .contains("commands", "flags", "get", "help", "put", "replicate",
                 "version");

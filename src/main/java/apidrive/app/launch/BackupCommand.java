@@ -25,7 +25,8 @@ import picocli.CommandLine.ParseResult;
 
 /** {@code backup}: adds a restore point to a folder or bucket, or lists or drops restore points. */
 @Command(name = "backup", mixinStandardHelpOptions = true, description = {
-    "Backs up a running drive into a folder or bucket. Each run adds a restore point, and copies only what is new.",
+    "Backs up a running drive into a folder or bucket.",
+    "Each run adds a restore point, and copies only what is new.",
     "Name any full node with --server, as an administrator. Without --server, the command needs the settings of a "
             + "node on this machine (see serve --help), such as --data and --url.",
     "The backup does not contain the master key, and cannot be restored without it.",

@@ -21,7 +21,7 @@ abstract class NodeCommand extends Subcommand {
     /** Returns this command with the options for the settings, which its help does not list one by one. */
     final CommandLine withSettings() {
         CommandLine command = new CommandLine(this);
-        SettingOptions.addHiddenTo(command.getCommandSpec());
+        SettingOptions.addTo(command.getCommandSpec());
         return command;
     }
 

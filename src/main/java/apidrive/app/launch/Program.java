@@ -33,6 +33,11 @@ public final class Program {
     public static int run(Path war, Path unpacked, String[] args) {
         HelloExtensions.disable();
         TrustedCertificates.addFromEnvironment(unpacked);
+        return commandLine(war, unpacked).execute(args);
+    }
+
+    /** Returns all commands: those of the client, and those that need the code of a node. */
+    public static CommandLine commandLine(Path war, Path unpacked) {
         ServeCommand serve = new ServeCommand(war, unpacked);
         AdminLinkCommand adminLink = new AdminLinkCommand();
         JoinTokenCommand joinToken = new JoinTokenCommand();
@@ -70,7 +75,7 @@ public final class Program {
                 case JOIN_TOKEN -> runWithSettings(joinToken::run, last, "No token was made. ");
                 default -> new CommandLine.RunLast().execute(parsed);
             };
-        }).execute(args);
+        });
     }
 
     /** Applies the settings among the options, and returns the exit code. An error begins with {@code prefix}. */

@@ -13,7 +13,9 @@ import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
+import apidrive.common.config.SettingGroup;
 import apidrive.common.job.JobRunner;
+import apidrive.common.problem.HelpPage;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -44,10 +46,13 @@ final class ServeCommand {
 
     /** The command. Each setting of a node is an option. */
     CommandSpec spec() {
-        CommandSpec spec = SettingOptions.command("serve",
-                "Starts a node and runs it until the process is stopped (SIGTERM, Ctrl-C).",
+        CommandSpec spec = SettingOptions.commandThatListsSettings("serve",
+                "Starts a server, which runs until you stop it.",
+                "It needs no options. For example: apidrive serve --slots 500GiB --port 8081",
                 "Each option can also be set in the environment (APIDRIVE_JDBC_URL for --jdbc-url) or in the "
                         + "properties file (jdbc-url = ...); an option overrides both.");
+        spec.usageMessage().footer("%n'apidrive flags serve' explains them, as does /docs/reference/settings.html.",
+                "That page also links to the settings of older systems and consumer clouds.");
         ExitOnEndOfInput.addTo(spec);
         return spec;
     }
@@ -77,12 +82,18 @@ final class ServeCommand {
             server.join();
             return CommandLine.ExitCode.OK;
         } catch (ConfigException e) {
-            parsed.commandSpec().commandLine().getErr().println(e.getMessage());
+            printFailure(parsed, e.getMessage(), SettingGroup.GENERAL_PAGE);
             return CommandLine.ExitCode.USAGE;
         } catch (Exception e) {
-            parsed.commandSpec().commandLine().getErr().println("The server did not start: " + rootMessage(e));
+            printFailure(parsed, "The server did not start: " + rootMessage(e), HelpPage.FAILED_START);
             return FAILED;
         }
+    }
+
+    private static void printFailure(ParseResult parsed, String message, String page) {
+        PrintWriter err = parsed.commandSpec().commandLine().getErr();
+        err.println(message);
+        err.println(HelpPage.hint(page));
     }
 
     private static String rootMessage(Throwable thrown) {

@@ -5,46 +5,42 @@ import java.util.stream.Stream;
 
 import apidrive.client.cli.GroupedHelp;
 import apidrive.client.cli.GroupedHelp.Group;
-import apidrive.common.config.RemovedSetting;
 import apidrive.common.config.Setting;
 import apidrive.common.config.SettingGroup;
 import apidrive.common.config.SettingName;
 import apidrive.common.config.Settings;
-import apidrive.common.text.UpperCase;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /** The settings of a node as options of a command. */
 final class SettingOptions {
-    private static final List<Group> GROUPS = Stream.concat(
-            Stream.of(SettingGroup.values()).map(SettingOptions::optionsOf), Stream.of(new Group("Other"))).toList();
-
     private SettingOptions() {
     }
 
-    /** Returns a command that has each setting as an option. {@link Program} runs it, not picocli. */
+    /** Returns a command with the options of {@link #addTo}. {@link Program} runs it, not picocli. */
     static CommandSpec command(String name, String... description) {
-        CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
-        spec.name(name).mixinStandardHelpOptions(true).usageMessage().description(description);
+        CommandSpec spec = withoutSettings(name, description);
         addTo(spec);
         return spec;
     }
 
-    static void addTo(CommandSpec spec) {
-        GroupedHelp.groupOptions(spec, GROUPS);
-        for (Setting setting : Setting.values()) {
-            spec.addOption(OptionSpec.builder("--" + setting.key()).type(String.class)
-                    .paramLabel(UpperCase.of(setting.key()).replace('-', '_'))
-                    .description(setting.meaning().replace("%", "%%") + (setting.defaultValue().isEmpty() ? ""
-                            : ". Default: " + setting.defaultValue())).build());
-        }
-        addHidden(spec, List.of(RemovedSetting.values()));
+    /** Returns a command whose help describes the basic settings, and names the other general ones. */
+    static CommandSpec commandThatListsSettings(String name, String... description) {
+        CommandSpec spec = withoutSettings(name, description);
+        List<SettingGroup> general = Stream.of(SettingGroup.values()).filter(SettingGroup::isGeneral).toList();
+        general.forEach(group -> group.settings().forEach(setting -> add(spec, setting, setting.meaning())));
+        hideTheRest(spec);
+        GroupedHelp.groupOptions(spec, optionsOf(SettingGroup.BASICS), general.stream()
+                .filter(group -> group != SettingGroup.BASICS).map(SettingOptions::optionsOf).toList());
+        return spec;
     }
 
-    /** Adds the options without listing them in the help, for a command whose own options would be lost among them. */
-    static void addHiddenTo(CommandSpec spec) {
-        addHidden(spec, Settings.names());
+    /** Adds each setting as an option. The help lists only one, so that the command's own options stand out. */
+    static void addTo(CommandSpec spec) {
+        add(spec, Setting.DATA, "The folder of the server. All other settings of serve are options too");
+        hideTheRest(spec);
+        GroupedHelp.groupOptions(spec, List.of(new Group("Options")));
     }
 
     /** Sets a system property for each given option. A node reads these before other sources. */
@@ -57,9 +53,25 @@ final class SettingOptions {
         }
     }
 
-    private static void addHidden(CommandSpec spec, List<SettingName> settings) {
-        for (SettingName setting : settings) {
-            spec.addOption(OptionSpec.builder("--" + setting.key()).type(String.class).hidden(true).build());
+    private static CommandSpec withoutSettings(String name, String... description) {
+        CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
+        spec.name(name).mixinStandardHelpOptions(true).usageMessage().description(description);
+        return spec;
+    }
+
+    private static void add(CommandSpec spec, Setting setting, String meaning) {
+        String defaultValue = setting.defaultValue().isEmpty() ? "" : ". Default: " + setting.defaultValue();
+        spec.addOption(OptionSpec.builder("--" + setting.key()).type(String.class)
+                .paramLabel(setting.name().substring(setting.name().lastIndexOf('_') + 1))
+                .description(meaning.replace("%", "%%") + defaultValue).build());
+    }
+
+    /** Adds the settings that the command does not have yet, including removed ones, as hidden options. */
+    private static void hideTheRest(CommandSpec spec) {
+        for (SettingName setting : Settings.names()) {
+            if (spec.findOption(setting.key()) == null) {
+                spec.addOption(OptionSpec.builder("--" + setting.key()).type(String.class).hidden(true).build());
+            }
         }
     }
 

@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 import picocli.CommandLine.Help;
+import picocli.CommandLine.Help.Column;
+import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -20,18 +23,25 @@ public final class GroupedHelp {
         }
     }
 
+    private static final int INDENT = 2;
+
     private GroupedHelp() {
     }
 
-    /** Groups the subcommands, above the options. The group without names gets those that are in no other group. */
-    public static void groupCommands(CommandSpec spec, List<Group> groups) {
-        List<String> sections = new ArrayList<>(spec.usageMessage().sectionKeys());
-        sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST);
-        sections.add(sections.indexOf(UsageMessageSpec.SECTION_KEY_DESCRIPTION) + 1,
-                UsageMessageSpec.SECTION_KEY_COMMAND_LIST);
-        spec.usageMessage().sectionKeys(sections).optionListHeading("%nOptions:%n");
-        spec.usageMessage().commandListHeading("").sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
-                help -> render(groups, help.subcommands(), help::commandList));
+    /** Describes the subcommands in {@code described}, only names those in {@code named}, and lists no options. */
+    public static void groupCommands(CommandSpec spec, Group described, List<Group> named) {
+        UsageMessageSpec usage = spec.usageMessage().commandListHeading("");
+        usage.sectionMap().remove(UsageMessageSpec.SECTION_KEY_OPTION_LIST);
+        usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                help -> render(List.of(described), help.subcommands(), help::commandList)
+                        + names("More commands", named, help.subcommands().keySet(), help));
+    }
+
+    /** Describes the options in {@code described}, and only names those in {@code named}. */
+    public static void groupOptions(CommandSpec spec, Group described, List<Group> named) {
+        groupOptions(spec, List.of(described));
+        spec.usageMessage().sectionMap().compute(UsageMessageSpec.SECTION_KEY_OPTION_LIST, (key, list) ->
+                help -> list.render(help) + names("More options", named, options(help).keySet(), help));
     }
 
     /** Groups the options. The group without names gets those that are in no other group. */
@@ -39,6 +49,19 @@ public final class GroupedHelp {
         spec.usageMessage().abbreviateSynopsis(true).sortOptions(false).sectionMap()
                 .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, help -> render(groups, options(help),
                         members -> help.optionListExcludingGroups(List.copyOf(members.values()))));
+    }
+
+    /** Returns a paragraph for each group, with those of its names that exist. */
+    private static String names(String heading, List<Group> groups, Set<String> existing, Help help) {
+        int width = help.commandSpec().usageMessage().width();
+        TextTable table = TextTable.forColumns(help.colorScheme(), new Column(width, INDENT, Column.Overflow.WRAP));
+        for (Group group : groups) {
+            List<String> names = group.names().stream().filter(existing::contains).toList();
+            if (!names.isEmpty()) {
+                table.addRowValues(group.heading() + ": " + String.join(", ", names));
+            }
+        }
+        return String.format("%n%s:%n%s", heading, table);
     }
 
     private static Map<String, OptionSpec> options(Help help) {

@@ -6,20 +6,53 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
+import apidrive.client.ApiDriveCommand;
+import apidrive.common.config.Setting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class ProgramTest {
     @Test
     void help_groups_commands_and_options_by_purpose(@TempDir Path folder) {
-        assertThat(output(folder, "help")).containsSubsequence("  cp ", "Server:", "  serve ", "Network:", "  join ",
-                "Repair:", "  fsck ", "Chunks and manifests", "  put ", "  verify ", "Other:", "  version ");
+        assertThat(output(folder, "help")).containsSubsequence("  cp ", "  serve ", "Servers:", "join", "fsck");
         assertThat(output(folder, "help", "serve")).startsWith("Usage: apidrive serve [OPTIONS]")
-                .containsSubsequence("Basics:", "--data=", "--port=", "--join=", "Database:", "--jdbc-user=",
-                        "Older systems:", "--dtfc-couchdb=");
+                .containsSubsequence("Basics:", "--data=", "--port=", "--join=", "Database:", "jdbc-user")
+                .doesNotContain("dtfc", "dropbox");
         assertThat(output(folder, "help", "get"))
                 .containsSubsequence("Options:", "--out=", "Connection:", "--timeout=", "Output:", "--json");
+    }
+
+    @Test
+    void help_describes_ten_commands_and_fits_on_a_screen(@TempDir Path folder) {
+        String help = output(folder, "--help");
+
+        assertThat(help.lines()).hasSizeLessThanOrEqualTo(36);
+        assertThat(help.split("\\R\\R")[1].lines().skip(1)).as("one line for each").hasSize(10);
+    }
+
+    @Test
+    void each_command_is_in_exactly_one_group_of_the_help(@TempDir Path folder) {
+        Stream<String> grouped =
+                Stream.concat(Stream.of(ApiDriveCommand.EVERYDAY_COMMANDS), ApiDriveCommand.MORE_COMMANDS.stream())
+                        .flatMap(group -> group.names().stream());
+
+        assertThat(grouped).containsExactlyInAnyOrderElementsOf(output(folder, "commands").lines().toList());
+    }
+
+    @Test
+    void settings_that_the_help_leaves_out_are_still_options(@TempDir Path folder) {
+        CommandLine commands = Program.commandLine(folder.resolve("apidrive.war"), folder);
+
+        for (String command : List.of("serve", "admin-link", "migrate")) {
+            for (Setting setting : Setting.values()) {
+                String option = "--" + setting.key();
+                assertThat(commands.parseArgs(command, option, "x").subcommand().hasMatchedOption(option)).isTrue();
+            }
+        }
     }
 
     @Test

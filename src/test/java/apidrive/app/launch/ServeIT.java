@@ -43,7 +43,7 @@ class ServeIT {
             assertThat(node.awaitExit()).isEqualTo(2);
             assertThat(node.output())
                     .contains("4 errors", "slotz", "APIDRIVE_LIFETIME", "APIDRIVE_PORT", "APIDRIVE_SLOTS")
-                    .doesNotContain("\tat ");
+                    .contains("reference/settings.md").doesNotContain("\tat ");
         }
         assertThat(folder.resolve("data")).doesNotExist();
     }
@@ -130,7 +130,7 @@ class ServeIT {
         try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data", folder.toString(),
                 "--jdbc-url", "jdbc:postgresql://127.0.0.1:1/none")) {
             assertThat(node.awaitExit()).isEqualTo(1);
-            assertThat(node.output()).contains("The database did not answer within");
+            assertThat(node.output()).contains("The database did not answer within", "operate/troubleshooting.md");
         }
     }
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code share}: shares a file or folder through a link, or with an account or group. */
 @Command(name = "share", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
-    "Prints a new link to a file or folder, or shares it with an account or group.",
+    "Shares a file or folder by a link, or with an account or group.",
     "Without options, others can see and download, for as long as the drive allows.",
     "apidrive shares lists your shares, edit-share changes one, and unshare removes it."}, footer = {
     "  apidrive share drive:/cat.jpg --password --ends 7d --max-downloads 3",
