@@ -1,14 +1,8 @@
 package apidrive.app.launch;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
+import apidrive.common.config.SecretFile;
 import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
 
 /** The drive of a demo, as an administrator's client of the first node. */
 final class DemoDrive {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int PASSWORD_LENGTH = 16;
     private static final Duration STANDBY_TIMEOUT = Duration.ofMinutes(3);
     private static final Duration POLL = Duration.ofMillis(200);
     private static final String READ_ME = """
@@ -33,20 +27,19 @@ final class DemoDrive {
     private static final Map<String, Integer> SAMPLE_BYTES =
             Map.of("samples/small.bin", 20_000, "samples/medium.bin", 300_000, "samples/large.bin", 1_500_000);
 
-    private final HttpClient http = HttpClient.newHttpClient();
     private final DemoPlan plan;
     private final List<DemoNode> nodes;
-    private final String token;
+    private final DemoClient admin;
 
     DemoDrive(DemoPlan plan, List<DemoNode> nodes) {
         this.plan = plan;
         this.nodes = nodes;
-        this.token = nodes.get(0).adminToken();
+        this.admin = new DemoClient(HttpClient.newHttpClient(), plan.url(1), nodes.get(0).adminToken());
     }
 
     /**
-     * Waits until the drive can lose any node, and adds some files at the first start. Returns the node with the
-     * primary; empty if the drive cannot lose it.
+     * Waits until the drive can lose any node, and adds people and files at the first start. Returns the node with
+     * the primary; empty if the drive cannot lose it.
      */
     Optional<DemoNode> prepare(PrintWriter out) throws InterruptedException {
         Optional<DemoNode> primary = Optional.empty();
@@ -61,19 +54,20 @@ final class DemoDrive {
         Path marker = plan.data().resolve("has-files");
         try {
             if (Files.notExists(marker)) {
+                DemoMessages.printProgress(out, "adding people and files");
                 addFiles();
-                Files.createFile(marker);
+                Files.createFile(marker);  // the company's accounts cannot be created twice
+                addCompany();
             }
         } catch (IOException e) {
-            DemoMessages.printProgress(out, "the sample files were not stored: " + e.getMessage());
+            DemoMessages.printProgress(out, "the sample files were not all stored: " + e.getMessage());
         }
         return primary;
     }
 
     private Optional<DemoNode> primaryThatMayFail() throws InterruptedException {
         try {
-            Document directory = Format.JSON.readDocument(
-                    http.send(request("/api/admin/directory").build(), BodyHandlers.ofByteArray()).body());
+            Document directory = admin.call("GET", "admin/directory");
             List<?> hosts = directory.get("Hosts", List.class).orElseGet(List::of);
             return nodes.stream().filter(node -> directory.number("MayFail").orElse(0) > 0
                     && hosts.contains(node.url().getAuthority())).findFirst();
@@ -83,25 +77,17 @@ final class DemoDrive {
     }
 
     private void addFiles() throws IOException, InterruptedException {
-        put("read-me.txt", READ_ME.getBytes(UTF_8));
+        admin.put("public/read-me.txt", 0, READ_ME);
         for (Map.Entry<String, Integer> sample : SAMPLE_BYTES.entrySet()) {
             byte[] bytes = new byte[sample.getValue()];
             new Random().nextBytes(bytes);
-            put(sample.getKey(), bytes);
+            admin.put("public/" + sample.getKey(), 0, bytes);
         }
     }
 
-    private void put(String path, byte[] bytes) throws IOException, InterruptedException {
-        HttpResponse<String> answer = http.send(request("/api/drive/files/public/" + path)
-                .header("Accept", Format.JSON_TYPE).PUT(BodyPublishers.ofByteArray(bytes)).build(),
-                BodyHandlers.ofString());
-        if (answer.statusCode() / 100 != 2) {
-            throw new IOException(answer.body());
-        }
-    }
-
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(plan.url(1).resolve(path)).timeout(TIMEOUT)
-                .header("Authorization", "Bearer " + token);
+    private void addCompany() throws IOException, InterruptedException {
+        String password = DemoNode.password().substring(0, PASSWORD_LENGTH);
+        SecretFile.replace(plan.passwordFile(), List.of(password));
+        new DemoCompany(admin, password).moveIn();
     }
 }

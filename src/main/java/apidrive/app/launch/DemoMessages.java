@@ -1,6 +1,8 @@
 package apidrive.app.launch;
 
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -18,14 +20,20 @@ final class DemoMessages {
     private DemoMessages() {
     }
 
-    /** Prints the table of nodes, and invites the user to kill {@code victim}. */
-    static void greet(PrintWriter out, DemoPlan plan, List<DemoNode> nodes, Optional<DemoNode> victim) {
+    /** Prints the table of nodes and how to sign in, and invites the user to kill {@code victim}. */
+    static void greet(PrintWriter out, DemoPlan plan, List<DemoNode> nodes, Optional<DemoNode> victim)
+            throws IOException {
         List<String> links = nodes.stream().map(DemoNode::adminLink).toList();
         out.println();
         out.printf(ROW, "NODE", "PID", "ZONE", "PAGE", "ADMINISTRATION (opens once, within 24 hours)");
         for (int i = 0; i < links.size(); i++) {
             DemoNode node = nodes.get(i);
             out.printf(ROW, node.number(), node.pid(), node.zone(), node.url() + "/", links.get(i));
+        }
+        if (Files.exists(plan.passwordFile())) {
+            out.printf("%nA small company uses this drive. Sign in at %s/account/%n"
+                    + "  Name:     mara (the administrator), jonas, priya or tom%n  Password: %s%n",
+                    nodes.get(0).url(), Files.readString(plan.passwordFile()).strip());
         }
         out.printf("%nThe drive has some public files. To add one, drop it on a page, or run in another terminal:%n"
                 + "  java -jar %s cp FILE drive:@public/ --server %s%n",

@@ -1,6 +1,7 @@
 package apidrive.app.launch;
 
 import java.io.IOException;
+import java.io.Reader;
 import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,6 +26,7 @@ import apidrive.common.config.SecretFile;
 import apidrive.common.config.Setting;
 import apidrive.common.config.Settings;
 import apidrive.common.os.OperatingSystem;
+import apidrive.common.problem.HelpPage;
 import apidrive.postgres.embedded.EmbeddedDatabase;
 import apidrive.postgres.embedded.Tenant;
 
@@ -79,9 +81,14 @@ final class DemoNode {
             SecretFile.create(Path.of(settings.get(key)), List.of(password()));
         }
         Properties file = new Properties();
+        if (Files.exists(node.folder.resolve(SETTINGS))) {
+            try (Reader reader = Files.newBufferedReader(node.folder.resolve(SETTINGS))) {
+                file.load(reader);
+            }
+        }
         settings.forEach((setting, value) -> file.setProperty(setting.key(), value));
         try (Writer writer = Files.newBufferedWriter(node.folder.resolve(SETTINGS))) {
-            file.store(writer, "Node " + number + " of a demo; overwritten at each start of the demo");
+            file.store(writer, "Node " + number + " of a demo, which resets its own settings and keeps those you add");
         }
         node.config();
         return node;
@@ -183,10 +190,11 @@ final class DemoNode {
         }
     }
 
-    /** Returns the last line of the log that is not a frame of a stack trace. */
+    /** Returns the last line of the log that is neither a frame of a stack trace nor a hint at a page. */
     private String lastMessage() {
         try {
             return Files.readAllLines(log()).stream().filter(line -> !line.isBlank() && !line.startsWith("\t"))
+                    .filter(line -> !line.startsWith(HelpPage.PREFIX))
                     .reduce((earlier, later) -> later).orElse("(nothing)");
         } catch (IOException e) {
             return "(it cannot be read: " + e + ")";
@@ -194,7 +202,7 @@ final class DemoNode {
     }
 
     /** Returns a random password or key. Each start sets new passwords in the database. */
-    private static String password() {
+    static String password() {
         byte[] random = new byte[PASSWORD_BYTES];
         new SecureRandom().nextBytes(random);
         return HexFormat.of().formatHex(random);

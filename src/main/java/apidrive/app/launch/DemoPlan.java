@@ -36,6 +36,11 @@ record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots,
         return data.resolve("node-" + node);
     }
 
+    /** The file with the first password of the demo's people. */
+    Path passwordFile() {
+        return data.resolve("password");
+    }
+
     String zone(int node) {
         return "zone-" + ((node - 1) % zones + 1);
     }

@@ -1,5 +1,6 @@
 package apidrive.app.launch;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -69,6 +70,7 @@ class DemoIT {
             assertThat(connects(1, 1)).isTrue();
             assertThat(connects(1, 2)).as("a node in another's database").isFalse();
             awaitNetwork(rows);
+            assertCompany(demo.output(), rows.get(1));
 
             Row lost = rows.get(2);
             Path lostFolder = folder.resolve("data").resolve("node-3");
@@ -109,11 +111,14 @@ class DemoIT {
             demo.kill();
         }
         await().untilAsserted(() -> assertThat(processes()).isEmpty());
+        Files.writeString(folder.resolve("data/node-1/apidrive.properties"), "registration=true\n", APPEND);
 
         try (WarProcess demo = startDemo("second", 2, freePorts(2))) {
             List<Row> rows = rows(demo.awaitOutput(READY));
             assertThat(rows).allSatisfy(row -> assertThat(signIn(row)).isEqualTo(200));
             awaitNetwork(rows);
+            assertCompany(demo.output(), rows.get(0));
+            assertThat(settings(1)).as("a setting that was added by hand").containsEntry("registration", "true");
             assertThat(client("get", "get", file + ".apidrive", "--server", rows.get(0).page().toString(), "--out",
                     folder.resolve("back").toString())).isZero();
             assertThat(folder.resolve("back")).hasSameBinaryContentAs(file);
@@ -164,6 +169,24 @@ class DemoIT {
                     .doesNotContain("\tat ");
         }
         assertThat(processes()).isEmpty();
+    }
+
+    /** Signs in as the demo says, and looks at what the company has. */
+    private static void assertCompany(String output, Row node) {
+        String password = output.split("Password: ")[1].lines().findFirst().orElseThrow();
+        TestClient visitor = TestClient.of(node.page()).under("/api/drive/");
+        TestClient mara = visitor.session(visitor.json("POST", "session", "Name", "mara", "Password", password));
+
+        assertThat(output).doesNotContain("not all stored");
+        assertThat(mara.json("GET", "groups/marketing/members").all("Name"))
+                .containsExactlyInAnyOrder("mara", "jonas", "priya", "tom");
+        assertThat(mara.json("GET", "files/mara/Spring%20launch.md?versions").all("Entries.Size")).hasSize(3);
+        assertThat(mara.json("GET", "files/mara/?trash").all("Entries.Path")).contains("Old price list.pdf");
+        assertThat(mara.json("GET", "shares").all("Entries.Kind")).contains("link", "account");
+        for (String file : List.of("Price%20list.pdf", "Photos/Dunes.png")) {
+            await().untilAsserted(() -> mara.get("files/mara/" + file + "?thumbnail=96").is(200));
+        }
+        assertThat(visitor.get("files/mara/Budget.csv").status()).as("without signing in").isIn(401, 404);
     }
 
     /** Uses the admin page of {@code shown}, and leaves its overview open. */
