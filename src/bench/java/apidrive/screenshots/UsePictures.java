@@ -1,0 +1,148 @@
+package apidrive.screenshots;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+import apidrive.common.wire.Document;
+import apidrive.testing.TestClient;
+
+/** The pictures of the Files page, the account page and the terminal. */
+record UsePictures(Page page, Stage stage) {
+    void addFiles(Map<String, Callable<byte[]>> pictures) {
+        pictures.put("use-files", () -> files().see("Marketing").size(1100, 600).window());
+        pictures.put("use-phone", () -> files().size(390, 700).window());
+        pictures.put("use-view", () -> files().click("Spring launch.md").see("A plan for rain").window());
+        pictures.put("use-search", () -> page.open("mara", "/drive/#search/launch").size(1100, 500)
+                .see("Spring launch.md", "Launch budget.csv").window());
+        pictures.put("use-link", () -> files().click("Share: Price list.pdf").see("Shared with")
+                .fill("days", "30").dialog());
+        pictures.put("use-share", () -> files().click("Share: Projects").see("Jonas Weber").click("With people")
+                .fill("name", "priya").click("See, download, add, change").dialog());
+        pictures.put("use-versions", () -> files().click("Actions: Spring launch.md").click("Details and versions")
+                .see("Restore").size(1220, 700).window());
+        pictures.put("use-trash", () -> page.open("mara", "/drive/#trash").size(1100, 480)
+                .see("Old price list.pdf", "First draft.txt").window());
+        pictures.put("use-activity", () -> page.open("mara", "/drive/#files/marketing/").click("Activity")
+                .see("Launch poster.png").dialog());
+    }
+
+    void addAccount(Map<String, Callable<byte[]>> pictures) {
+        pictures.put("use-groups", () -> account("groups/marketing").see("Tom Becker").size(1100, 680).window());
+        pictures.put("use-free-space", () -> {
+            stage.fillUpJonas();
+            return page.open("jonas", "/account/#storage").see("32 MB", "Safe").size(1100, 680).window();
+        });
+        pictures.put("use-password", () -> page.open("jonas", "/account/#security").see("Second factor")
+                .size(1100, 450).window());
+        pictures.put("use-sync", () -> account("devices").see("Address of this drive").size(1100, 600).window());
+        pictures.put("use-stolen-laptop", () -> {
+            connectDevice("priya-laptop (Desktop Client - Windows)");
+            connectDevice("Mozilla/5.0 (Android) Nextcloud-android/3.35.0");
+            return page.open("priya", "/account/#devices").see("Disconnect and erase").size(1100, 770).window();
+        });
+        pictures.put("use-network-drive", () -> account("apps").click("New app password").fill("name", "My laptop")
+                .click("Create app password").see("not shown again").dialog());
+        pictures.put("use-s3", () -> account("apps").click("New access key").fill("name", "Web shop")
+                .click("Create access key").see("not shown again").dialog());
+        pictures.put("use-webhooks", () -> account("webhooks").click("New webhook")
+                .fill("url", "https://shop.example.org/hooks/drive", "folder", "Photos", "suffix", ".png").dialog());
+        pictures.put("use-encryption", () -> page.open("priya", "/drive/").click("Encrypt this space")
+                .fill("first", "four words at the least", "second", "four words at the least").dialog());
+    }
+
+    void addPrograms(Map<String, Callable<byte[]>> pictures) {
+        pictures.put("use-command-line", () -> page.terminal(stage.terminal("apidrive cp -r photos drive:/",
+                "apidrive ls drive:/photos", "apidrive cp drive:/photos/Dunes.png .")));
+        pictures.put("use-s3-public", () -> {
+            stage.terminal("aws s3 mb s3://website", "aws s3 cp --recursive photos s3://website/", """
+                    aws s3api put-bucket-policy --bucket website --policy '{"Version": "2012-10-17", "Statement": [{
+                    "Effect": "Allow", "Principal": "*", "Action": "s3:GetObject",
+                    "Resource": "arn:aws:s3:::website/*"}]}'""");
+            return page.open("jonas", "/drive/").click("Share: website").see("S3 rules").dialog();
+        });
+        pictures.put("use-s3-object-lock", () -> {
+            stage.terminal("aws s3api create-bucket --bucket records --object-lock-enabled-for-bucket",
+                    "aws s3api put-object --bucket records --key Lease.pdf --body Lease.pdf"
+                            + " --object-lock-mode COMPLIANCE --object-lock-retain-until-date "
+                            + LocalDate.now().plusDays(90));
+            return page.open("jonas", "/drive/#files/jonas/records/").click("Actions: Lease.pdf")
+                    .click("Details and versions").see("locked until").size(1220, 760).window();
+        });
+        pictures.put("use-s3-lifecycle", () -> {
+            stage.terminal("aws s3 mb s3://logs", """
+                    aws s3api put-bucket-lifecycle-configuration --bucket logs --lifecycle-configuration '{"Rules": [{
+                    "ID": "old-logs", "Status": "Enabled", "Filter": {"Prefix": "app/"}, "Expiration": {"Days": 30},
+                    "NoncurrentVersionExpiration": {"NoncurrentDays": 7}}]}'""");
+            return page.terminal(stage.terminal("aws s3api get-bucket-lifecycle-configuration --bucket logs"));
+        });
+        pictures.put("administer-move-from-nextcloud", () -> move("marketing/archive",
+                "webdav url=$DRIVE/dav/ vendor=owncloud user=jonas pass=$DAV_PASSWORD --obscure",
+                "rclone sync \"old:Team folder\" drive:marketing/archive",
+                "rclone check --download \"old:Team folder\" drive:marketing/archive"));
+        pictures.put("administer-move-from-s3", () -> move("pictures",
+                "s3 provider=Other endpoint=$DRIVE/s3 env_auth=true",
+                "rclone sync --metadata old:pictures drive:pictures",
+                "rclone check --download old:pictures drive:pictures"));
+    }
+
+    void addChanges(Map<String, Callable<byte[]>> pictures) {
+        pictures.put("use-collect", this::collect);
+        pictures.put("use-rewind", this::rewind);
+    }
+
+    private Page files() {
+        return page.open("mara", "/drive/").see("Spring launch.md", "1 link");
+    }
+
+    private Page account(String view) {
+        return page.open("mara", "/account/#" + view);
+    }
+
+    /** Signs in as a sync app of Priya's does. */
+    private void connectDevice(String userAgent) throws IOException {
+        TestClient app = TestClient.of(stage.demo()).with("User-Agent", userAgent);
+        Document started = app.post("/index.php/login/v2").ok();
+        stage.as("priya").ok("POST", "drive/account/devices", "Request",
+                started.text("login").orElseThrow().split("#connect/")[1]);
+        String token = started.get("poll", Document.class).orElseThrow().text("token").orElseThrow();
+        app.basic(app.post("/index.php/login/v2/poll?token=" + token).one("appPassword"))
+                .get("/ocs/v2.php/cloud/user", "OCS-APIRequest", "true").is(200);
+    }
+
+    /** Shows a copy to the drive, and its check. A local folder stands in for the old server. */
+    private byte[] move(String folder, String drive, String copy, String check) throws Exception {
+        stage.terminal("rclone config create old alias remote=old", "rclone config create drive " + drive);
+        return page.terminal(stage.terminal(copy, check, "rclone ls drive:" + folder));
+    }
+
+    private byte[] collect() throws IOException {
+        TestClient mara = stage.as("mara");
+        mara.put("drive/files/mara/Applications/", "");
+        String link = mara.ok("POST", "drive/shares", "Kind", "link", "Space", "mara", "Path", "Applications/",
+                "Rights", List.of("add")).text("Url").orElseThrow();
+        List<String> files = new ArrayList<>();
+        for (String name : List.of("Curriculum vitae.pdf", "References.pdf")) {
+            files.add(Files.write(stage.home().resolve(name), new byte[9_000 * name.length()]).toString());
+        }
+        return page.visit(link).fill("sender", "Lena Fischer").upload("share-input", files)
+                .see("Added · 180 kB", "Added · 126 kB").size(900, 730).window();
+    }
+
+    private byte[] rewind() throws IOException, InterruptedException {
+        Thread.sleep(1_000);  // the field takes whole seconds
+        String before = LocalDateTime.now().format(DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss"));
+        TestClient jonas = stage.as("jonas").under("/api/drive/files/marketing/");
+        jonas.post("Campaigns/?trash");
+        jonas.put("Press%20release.md", "Overwritten by mistake");
+        jonas.post("Catalogue.pdf?move=Untitled.pdf");
+        return page.open("mara", "/drive/#files/marketing/").click("Rewind").click("Enter an exact time")
+                .fill("moment", before).click("Continue").see("destroys nothing").dialog();
+    }
+}
