@@ -58,7 +58,8 @@ final class BackupModule implements AutoCloseable {
                 context.directory().connection()::isUp, watch, found, context.config().publicUrl())));
         context.health().poll(Topic.BACKUP, watch::check);
         Gauge.builder("apidrive.backup.last.good.timestamp", watch::lastGoodSeconds).baseUnit("seconds")
-                .description("Time of the last good backup; 0 if there is none").register(context.metrics());
+                .description("Time of the last good backup in seconds since 1970, or 0 if there is none")
+                .register(context.metrics());
     }
 
     /** See {@link BackupWatch#describeLastGood}. */

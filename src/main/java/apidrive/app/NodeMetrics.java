@@ -42,8 +42,8 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 
 /**
- * Registers the gauges and counters of {@code GET /metrics}. To add a metric, add a call here and a row to
- * {@code src/site/markdown/metrics.md}; a test compares the two.
+ * Registers the gauges and counters of {@code GET /metrics}. To add a metric, add a call here. Its description
+ * becomes Prometheus's HELP, and its entry in {@code docs/reference/metrics.html}.
  *
  * <p>The metrics here are read at scrape time. Event-driven metrics are defined where they are updated: in
  * {@link ChunkService} (which also registers its queue and cache metrics), {@link RequestMetrics},
@@ -52,6 +52,7 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 final class NodeMetrics implements AutoCloseable {
     private static final Duration QUERY_WAIT = Duration.ofSeconds(1);
     private static final Duration ONE_SCRAPE = Duration.ofMillis(100);
+    private static final String NEEDS_DIRECTORY = ". NaN unless this node can use the directory";
 
     private final MeterRegistry registry;
     private final Readiness readiness;
@@ -68,17 +69,21 @@ final class NodeMetrics implements AutoCloseable {
         new JvmThreadMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
         new UptimeMetrics().bindTo(registry);
-        gauge("apidrive.ready", "1 if GET /health/ready succeeds, otherwise 0", () -> readiness.isReady() ? 1 : 0);
+        gauge("apidrive.ready", "1 if the node can do its work, as GET /health/ready says, otherwise 0",
+                () -> readiness.isReady() ? 1 : 0);
     }
 
     void registerSlots(long offered, ChunkService chunks) {
         gauge("apidrive.slots.offered", "Capacity of this node in slots of 64 KiB", () -> offered);
-        databaseGauge("apidrive.slots.used", "Slots used by chunks and pieces", () -> chunks.slots().used());
+        databaseGauge("apidrive.slots.used", "Slots of 64 KiB that chunks and pieces use",
+                () -> chunks.slots().used());
     }
 
     void registerDisk(Disk disk) {
         Gauge.builder("apidrive.disk.room", () -> disk.room().map(Long::doubleValue).orElse(Double.NaN))
-                .baseUnit("bytes").description("Disk space that uploads may still use").register(registry);
+                .baseUnit("bytes")
+                .description("Disk space that uploads may still use. NaN with an external PostgreSQL")
+                .register(registry);
         gauge("apidrive.disk.low", "1 if the disk of the database is full or nearly full, otherwise 0",
                 () -> disk.state().isLowOrFull() ? 1 : 0);
     }
@@ -87,14 +92,15 @@ final class NodeMetrics implements AutoCloseable {
         for (ObservedState state : List.of(ObservedState.ALIVE, ObservedState.SUSPECT, ObservedState.DEAD)) {
             Gauge.builder("apidrive.peers", () -> membership.table().count(state))
                     .tag("observed", LowerCase.of(state.name()))
-                    .description("Servers in the network, including this one").register(registry);
+                    .description("Servers in the network, including this one, that are alive, suspect or dead")
+                    .register(registry);
         }
-        gauge("apidrive.peer.health", "Extra periods between probes, up to 8; 0 while peers answer in time",
-                membership::localHealth);
+        gauge("apidrive.peer.health", "0 while peers answer in time, and up to 8 if not. The higher it is, the longer "
+                + "this node waits before it suspects a peer", membership::localHealth);
         for (RejectionReason reason : RejectionReason.values()) {
             FunctionCounter.builder("apidrive.peer.refused", membership, source -> source.rejections().of(reason))
                     .tag("reason", LowerCase.of(reason.name()))
-                    .description("Refused calls and announcements of peers").register(registry);
+                    .description("Calls and announcements of peers that this node refused").register(registry);
         }
     }
 
@@ -102,13 +108,16 @@ final class NodeMetrics implements AutoCloseable {
         RepairJobs repair = replication.repair();
         gauge("apidrive.replication.queue", "Chunks waiting to be sent to peers", replication.writer()::waiting);
         FunctionCounter.builder("apidrive.fallback.copies", replication.writer(), ReplicatedWriter::fallbackCopies)
-                .description("Copies sent to a fallback node instead of a replica").register(registry);
-        databaseGauge("apidrive.heal.copies", "Copies in this node's heal queue",
+                .description("Copies that went to another server because their own was slow, full or down")
+                .register(registry);
+        databaseGauge("apidrive.heal.copies",
+                "Copies in this node's heal queue. Those of a lost server enter it after "
+                + "APIDRIVE_HEAL_DELAY, and apidrive_copies_chunks shows them earlier",
                 () -> repair.backlog(clock.instant()).hints());
         databaseGauge("apidrive.heal.chunks", "Chunks in this node's heal queue",
                 () -> repair.backlog(clock.instant()).chunks());
         Gauge.builder("apidrive.repair.rate", () -> repair.throttle().rate()).baseUnit("bytes")
-                .description("Current limit of heal and scrub, in bytes per second").register(registry);
+                .description("Bytes per second that heal and scrub may read and copy now").register(registry);
         FunctionCounter.builder("apidrive.healed.copies", repair, jobs -> jobs.heal().healed())
                 .description("Copies that the heal job created, on this node or on peers").register(registry);
         FunctionCounter.builder("apidrive.healed", repair, jobs -> jobs.heal().healedBytes()).baseUnit("bytes")
@@ -121,11 +130,12 @@ final class NodeMetrics implements AutoCloseable {
 
     /** Registers gauges that are NaN on a node without the directory, and while the job fails. */
     void registerStores(StoreProblemsJob job) {
-        gauge("apidrive.stores.failing", "Stores whose last health check failed",
+        gauge("apidrive.stores.failing", "Stores whose last health check failed. A server counts only if it has "
+                + "pieces" + NEEDS_DIRECTORY,
                 () -> job.latest().map(problems -> (double) problems.stores().size()).orElse(Double.NaN));
-        gauge("apidrive.stripes.degraded", "Stripes that lack a piece, but can be read",
+        gauge("apidrive.stripes.degraded", "Stripes that lack a piece, but can be read" + NEEDS_DIRECTORY,
                 () -> job.latest().map(problems -> (double) problems.degraded()).orElse(Double.NaN));
-        gauge("apidrive.stripes.unreadable", "Stripes that lack too many pieces to be read",
+        gauge("apidrive.stripes.unreadable", "Stripes that lack too many pieces to be read" + NEEDS_DIRECTORY,
                 () -> job.latest().map(problems -> (double) problems.unreadable()).orElse(Double.NaN));
     }
 
@@ -133,28 +143,34 @@ final class NodeMetrics implements AutoCloseable {
     void registerDirectory(DirectoryConnection directory, DirectoryStatusJob job, JobLock lock) {
         for (DirectoryState state : DirectoryState.values()) {
             Gauge.builder("apidrive.directory.state", () -> directory.state() == state ? 1 : 0)
-                    .tag("state", state.text()).description("1 for the current state of the directory, otherwise 0")
+                    .tag("state", state.text())
+                    .description("1 for the current state of the directory, such as up or unreachable, otherwise 0")
                     .register(registry);
         }
-        gauge("apidrive.directory.jobs", "1 if this node runs the jobs of the directory", () -> lock.isHeld() ? 1 : 0);
-        statusGauge(job, "apidrive.directory.epoch", "Epoch of the directory", Status::epoch);
-        statusGauge(job, "apidrive.directory.copies", "Database servers that have the directory",
+        gauge("apidrive.directory.jobs", "1 if this node runs the jobs of the directory, otherwise 0",
+                () -> lock.isHeld() ? 1 : 0);
+        statusGauge(job, "apidrive.directory.epoch", "A number that rises when the directory is restored or adopted",
+                Status::epoch);
+        statusGauge(job, "apidrive.directory.copies", "Database servers that have the directory. Without the "
+                + "privilege pg_read_all_stats, only those that confirm each commit count",
                 status -> status.copies().total());
         statusGauge(job, "apidrive.directory.synchronous", "1 if each commit waits for a standby, otherwise 0",
                 status -> status.copies().isSynchronous() ? 1 : 0);
-        statusGauge(job, "apidrive.directory.dump.copies", "Nodes that have the last dump; 0 if there is none",
+        statusGauge(job, "apidrive.directory.dump.copies", "Nodes that have the last dump, or 0 if there is none",
                 status -> status.dump().copies());
-        statusGauge(job, "apidrive.directory.undumped.seconds", "Age of the oldest change that is in no dump",
+        statusGauge(job, "apidrive.directory.undumped.seconds", "Age of the oldest change that is in no dump, or 0",
                 status -> status.undumpedFor().toSeconds());
     }
 
     void registerFailover(SafetyMonitor safety, InstantSource clock) {
-        gauge("apidrive.machines.may.fail", "Machines that may fail now without a loss or an operator",
-                () -> safety.tolerance().mayFail());
-        gauge("apidrive.directory.failovers", "Unplanned changes of the embedded primary in the last 24 hours",
+        gauge("apidrive.machines.may.fail", "1 if any one machine may fail now without a loss or an operator, "
+                + "otherwise 0. Always 0 on a storage node, which cannot know", () -> safety.tolerance().mayFail());
+        gauge("apidrive.directory.failovers", "Unplanned changes of the embedded directory's primary in the last "
+                + "24 hours, at most 20",
                 () -> safety.group().map(group -> group.failuresSince(clock.instant().minus(Duration.ofDays(1))))
                         .orElse(0L));
-        gauge("apidrive.directory.lag.bytes", "Log that the slowest embedded standby has yet to replay",
+        gauge("apidrive.directory.lag.bytes", "Write-ahead log that the slowest standby of the embedded directory "
+                + "has yet to replay. NaN if no standby streams",
                 () -> safety.group().flatMap(GroupStatus::maxLag).map(Long::doubleValue).orElse(Double.NaN));
     }
 
@@ -162,12 +178,15 @@ final class NodeMetrics implements AutoCloseable {
     void registerHealth(HealthChecks checks) {
         String results = ": 0 ok, 1 warning, 2 unknown, 3 critical";
         Supplier<Health> health = Suppliers.memoizeWithExpiration(checks::health, ONE_SCRAPE);
-        gauge("apidrive.health", "Worst result of all checks" + results, () -> health.get().result().ordinal());
+        gauge("apidrive.health", "Worst result of all checks" + results
+                + ". At least 2 on a storage node, which knows only itself", () -> health.get().result().ordinal());
         for (Topic topic : Topic.values()) {
             Gauge.builder("apidrive.health.check", () -> health.get().worst(topic)
                             .map(finding -> (double) finding.result().ordinal()).orElse(Double.NaN))
                     .tag("check", topic.text()).tag("problem", topic.problem())
-                    .description("Worst result of a check on any server" + results).register(registry);
+                    .description("Worst result of a check on any server" + results + ". The label problem says in "
+                            + "words what a warning means. NaN if this node does not make the check now")
+                    .register(registry);
         }
     }
 
@@ -175,9 +194,9 @@ final class NodeMetrics implements AutoCloseable {
     void registerJobs(JobRunner jobs) {
         for (JobRunner.Status job : jobs.statuses()) {
             FunctionCounter.builder("apidrive.job.steps", jobs, runner -> status(runner, job.name()).steps())
-                    .tag("job", job.name()).description("Successful job steps").register(registry);
+                    .tag("job", job.name()).description("Successful steps of each background job").register(registry);
             FunctionCounter.builder("apidrive.job.failures", jobs, runner -> status(runner, job.name()).failures())
-                    .tag("job", job.name()).description("Failed job steps").register(registry);
+                    .tag("job", job.name()).description("Failed steps of each background job").register(registry);
         }
     }
 
@@ -197,8 +216,8 @@ final class NodeMetrics implements AutoCloseable {
     }
 
     private void statusGauge(DirectoryStatusJob job, String name, String description, ToLongFunction<Status> value) {
-        gauge(name, description, () -> job.current().map(status -> (double) value.applyAsLong(status))
-                .orElse(Double.NaN));
+        gauge(name, description + NEEDS_DIRECTORY,
+                () -> job.current().map(status -> (double) value.applyAsLong(status)).orElse(Double.NaN));
     }
 
     private static JobRunner.Status status(JobRunner jobs, String name) {

@@ -48,14 +48,16 @@ public final class ReplicationMetrics {
         this.copies = new Series(metrics, "apidrive.copies.chunks",
                 "Chunks by wanted copies and by known copies on reachable servers");
         this.risk = new Series(metrics, "apidrive.risk.chunks",
-                "Chunks that would be lost if the server left");
+                "Chunks that would be lost if this server failed, for at most 100 servers");
         this.partitions = new Series(metrics, "apidrive.partitions",
-                "Partitions that this node replicates, by their known complete copies");
+                "Partitions of the chunk ids that this node replicates, by their known complete copies");
         this.compared = new Series(metrics, "apidrive.compared.servers",
-                "Servers by the outcome of the last sync");
+                "Servers by the outcome of the last sync with them: same, different or failed");
         Gauge.builder("apidrive.replication.status.age", this, self -> self.newest == null ? Double.NaN
                         : Duration.between(self.newest.at(), clock.instant()).toMillis() / MILLIS)
-                .baseUnit("seconds").description("Age of the metrics on copies, risk and partitions")
+                .baseUnit("seconds")
+                .description("Age of the metrics on copies, risk, partitions and compared servers. "
+                        + "They are counted every 10 seconds, plus 30 seconds for each million chunks")
                 .register(metrics);
     }
 

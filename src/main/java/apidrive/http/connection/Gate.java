@@ -35,9 +35,10 @@ public final class Gate {
             FairQueue queue = new FairQueue(limits.places(type), limits.queueLength());
             queues.put(type, queue);
             Stream.of(Gauge.builder("apidrive.gate.places", () -> limits.places(type))
-                            .description("Requests that may run at a time"),
-                    Gauge.builder("apidrive.gate.running", queue::running).description("Requests that have a place"),
-                    Gauge.builder("apidrive.gate.waiting", queue::waiting).description("Requests that wait for one"))
+                            .description("Requests of a class that may run at a time: light, transfer, heavy, "
+                                    + "password or admin"),
+                    Gauge.builder("apidrive.gate.running", queue::running).description("Requests that run now"),
+                    Gauge.builder("apidrive.gate.waiting", queue::waiting).description("Requests that wait to run"))
                     .forEach(gauge -> gauge.tag("class", LowerCase.of(type.name())).register(metrics));
         }
     }

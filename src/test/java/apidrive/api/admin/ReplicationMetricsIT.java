@@ -12,12 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-import apidrive.DocumentedCommands;
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.testing.TestClient;
@@ -56,7 +51,6 @@ class ReplicationMetricsIT {
         noChunkIsAtRiskWhileAllServersAreUp();
         allPartitionsAreCompleteAfterSync();
         allChunksAreAtRiskOnTheLastServer();
-        everyExportedMetricIsDocumented();
     }
 
     private static void noChunkIsAtRiskWhileAllServersAreUp() throws SQLException {
@@ -111,22 +105,6 @@ class ReplicationMetricsIT {
         assertThat(metrics()).noneMatch(line -> line.startsWith("apidrive_partitions{complete=\"3\"}"));
         assertThat(admin.get("network/risk").text())
                 .contains("\"Away\":0", "\"Id\":\"" + id + "\",\"Chunks\":" + kept + "}");
-    }
-
-    private static void everyExportedMetricIsDocumented() throws Exception {
-        Set<String> exported = metrics().stream().filter(line -> line.startsWith("# TYPE apidrive_"))
-                .map(line -> line.split(" ")[2])
-                .filter(name -> !name.endsWith("_max")).collect(Collectors.toCollection(TreeSet::new));
-        String page = DocumentedCommands.page("metrics.md");
-        Set<String> listed = page.lines()
-                .filter(line -> line.startsWith("| `apidrive_")).flatMap(line -> Pattern.compile("`(apidrive_[a-z_]+)")
-                        .matcher(line.split("\\|")[1]).results().map(found -> found.group(1)))
-                .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(listed).isEqualTo(exported);
-        String jobs = page.lines().filter(line -> line.contains("apidrive_job_steps_total")).findFirst().orElseThrow();
-        assertThat(metrics()).filteredOn(line -> line.startsWith("apidrive_job_steps_total{")).isNotEmpty()
-                .allSatisfy(line ->
-                        assertThat(jobs).contains("`" + line.replaceAll(".*job=\"([^\"]*)\".*", "$1") + "`"));
     }
 
     /** Triggers the replication status job, which runs asynchronously. */
