@@ -46,7 +46,7 @@
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <flyway.version>13.12.2</flyway.version>
     <junit.version>6.1.3</junit.version>
-    <!-- The embedded PostgreSQL. Before changing its major version, read "The embedded PostgreSQL" in upgrades.md -->
+    <!-- The embedded PostgreSQL. Before changing its major version, read the last section of operate/upgrade.md -->
     <postgres.linux.version>18.7.0</postgres.linux.version>
     <postgres.arm.version>18.7.0</postgres.arm.version>
     <postgres.desktop.version>18.6.0</postgres.desktop.version>
@@ -801,10 +801,11 @@
             <configuration>
               <target>
                 <copy todir="target/site-source"><fileset dir="src/site"/></copy>
+                <move todir="target/site-source/resources/images"><fileset dir="target/site-source/markdown/images"/></move>
                 <copy todir="target/site-source/markdown/ops"><fileset dir="ops" includes="**/*.md"/></copy>
                 <copy todir="target/site-source/resources/ops"><fileset dir="ops" excludes="**/*.md **/secrets/"/></copy>
                 <replace dir="target/site-source/markdown" encoding="UTF-8">
-                  <replacefilter token="(../../../ops" value="(ops"/>
+                  <replacefilter token="../../../ops/" value="ops/"/>
                   <replacefilter token="../src/site/markdown/" value="../"/>
                 </replace>
               </target>

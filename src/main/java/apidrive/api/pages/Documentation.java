@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,74 +17,106 @@ import java.util.stream.Collectors;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
+import org.commonmark.node.AbstractVisitor;
+import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 
-/** Renders the Markdown files of {@code src/site/markdown} and {@code ops} as the pages below {@code /docs/}. */
+/** The site below {@code /docs/}: the Markdown files of {@code src/site/markdown} and {@code ops}, with pictures. */
 final class Documentation {
-    private static final Pattern PATH = Pattern.compile("/docs/((?:[\\w-]+/)*+[\\w-]+)\\.html");
+    private static final Pattern PAGE_PATH = Pattern.compile("/docs/((?:[\\w-]+/)*+[\\w-]+)\\.html");
+    private static final Pattern PICTURE_PATH = Pattern.compile("/docs/(images/[\\w-]+\\.(?:png|svg))");
     private static final String PAGES = "src/site/markdown/";
     private static final String OPS = "ops/";
-    private static final Pattern RELATIVE_LINK = Pattern.compile("\\[([^]\\[]+)]\\(([\\w./-]+)(#[\\w-]+)?\\)");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final List<Extension> EXTENSIONS =
             List.of(TablesExtension.create(), HeadingAnchorExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
-    private static final HtmlRenderer PAGE = HtmlRenderer.builder().extensions(EXTENSIONS).escapeHtml(true)
+    private static final HtmlRenderer CONTENT = HtmlRenderer.builder().extensions(EXTENSIONS).escapeHtml(true)
             .attributeProviderFactory(context -> Documentation::makeScrollable).build();
     private static final HtmlRenderer MENU = HtmlRenderer.builder().build();
 
-    private Documentation() {
+    /** The page's path below {@code /docs/} without a suffix, such as {@code start/try}. */
+    private final String name;
+    /** The URL of {@code /docs/}, relative to the page. */
+    private final String docs;
+
+    private Documentation(String name) {
+        this.name = name;
+        this.docs = "./" + "../".repeat(name.split("/").length - 1);
     }
 
-    /** Returns the HTML for a path such as {@code /docs/install.html}; empty if there is no such page. */
+    /** Returns the page or picture at a path such as {@code /docs/start/try.html}; empty if there is none. */
+    static Optional<byte[]> read(String path) {
+        Matcher picture = PICTURE_PATH.matcher(path);
+        return picture.matches() ? resource(picture.group(1)) : render(path).map(html -> html.getBytes(UTF_8));
+    }
+
+    /** Returns the HTML for a path such as {@code /docs/start/try.html}; empty if there is no such page. */
     static Optional<String> render(String path) {
-        Matcher name = PATH.matcher(path);
-        return name.matches() ? resource(name.group(1) + ".md").map(markdown -> page(name.group(1), markdown))
+        Matcher page = PAGE_PATH.matcher(path);
+        return page.matches() ? text(page.group(1) + ".md").map(new Documentation(page.group(1))::frame)
                 : Optional.empty();
     }
 
-    /** Renders a page into the frame that all pages have. */
-    private static String page(String name, String markdown) {
-        String docs = docs(name);
-        String currentLink = "href=\"" + docs + name + ".html\"";
-        Map<String, String> values = Map.of("docs", docs,
+    /** Renders the page into the frame that all pages have. */
+    private String frame(String markdown) {
+        Map<String, String> values = Map.of("docs", docs, "name", name,
                 "title", markdown.lines().findFirst().orElseThrow().replace("# ", ""),
-                "content", PAGE.render(parse(markdown, source(name), docs)),
-                "menu", menu(docs).replace(currentLink, currentLink + " aria-current=\"page\""));
-        return PLACEHOLDER.matcher(resource("page.html").orElseThrow())
+                "content", CONTENT.render(parse(markdown, name.startsWith(OPS) ? name : PAGES + name)),
+                "menu", menu());
+        return PLACEHOLDER.matcher(text("page.html").orElseThrow())
                 .replaceAll(placeholder -> Matcher.quoteReplacement(values.get(placeholder.group(1))));
     }
 
-    /** The URL of {@code /docs/}, relative to a page. */
-    private static String docs(String name) {
-        return "./" + "../".repeat(name.split("/").length - 1);
+    /** The menu has the sections of the index. */
+    private String menu() {
+        return Arrays.stream(text("index.md").orElseThrow().split("\n## ")).skip(1).map(this::menuSection)
+                .collect(Collectors.joining());
     }
 
-    private static String source(String name) {
-        return name.startsWith(OPS) ? name : PAGES + name;
-    }
-
-    /** The menu has the headings and links of the index, without their descriptions. */
-    private static String menu(String docs) {
-        String markdown = resource("index.md").orElseThrow().lines().filter(line -> line.matches("(##|-) .*"))
-                .map(line -> line.replaceFirst("\\): .*", ")")).collect(Collectors.joining("\n"));
-        return MENU.render(parse(markdown, PAGES, docs));
+    /** Renders the headings and links of a section, which is open if this page is in it. */
+    private String menuSection(String markdown) {
+        String links = MENU.render(parse(markdown.lines().filter(line -> line.matches("(###|-) .*"))
+                .collect(Collectors.joining("\n")), PAGES));
+        String current = "href=\"" + docs + name + ".html\"";
+        String title = markdown.lines().findFirst().orElseThrow();
+        return "<details%s><summary>%s</summary>%s</details>".formatted(links.contains(current) ? " open" : "",
+                title, links.replace(current, current + " aria-current=\"page\""));
     }
 
     /**
-     * Parses a page, and points its links to the rendered pages. Links to other source files become plain text.
+     * Parses Markdown, and points its links to the rendered pages.
      *
-     * @param source path of the page in the source tree
-     * @param docs   relative URL of {@code /docs/}
+     * @param source the path in the source tree to which the links are relative
      */
-    private static Node parse(String markdown, String source, String docs) {
-        return PARSER.parse(RELATIVE_LINK.matcher(markdown).replaceAll(link -> {
-            String target = URI.create(source).resolve(link.group(2)).getPath().replace(PAGES, "");
-            boolean isPage = target.endsWith(".md") && resource(target).isPresent();
-            return isPage ? "[$1](" + docs + target.replace(".md", ".html") + "$3)" : "$1";
-        }));
+    private Node parse(String markdown, String source) {
+        Node document = PARSER.parse(markdown);
+        document.accept(new AbstractVisitor() {
+            @Override
+            public void visit(Link link) {
+                URI destination = URI.create(link.getDestination());
+                if (!destination.isAbsolute() && !destination.getPath().isEmpty()) {
+                    pointTo(URI.create(source).resolve(destination), link);
+                }
+            }
+        });
+        return document;
+    }
+
+    /** Points a link to a page. A link to another file of the source tree becomes plain text. */
+    private void pointTo(URI target, Link link) {
+        String file = target.getPath();
+        if (file.endsWith(".md") && (file.startsWith(PAGES) || file.startsWith(OPS))) {
+            String fragment = target.getFragment() == null ? "" : "#" + target.getFragment();
+            link.setDestination(docs + file.replace(PAGES, "").replace(".md", ".html") + fragment);
+            return;
+        }
+        while (link.getFirstChild() != null) {
+            link.insertBefore(link.getFirstChild());
+        }
+        link.unlink();
     }
 
     /** Wide tables and code scroll sideways, which must also work by keyboard (WCAG 2.1.1). */
@@ -93,9 +126,13 @@ final class Documentation {
         }
     }
 
-    private static Optional<String> resource(String name) {
-        try (InputStream in = OwnResources.open("apidrive/docs/" + name)) {
-            return in == null ? Optional.empty() : Optional.of(new String(in.readAllBytes(), UTF_8));
+    private static Optional<String> text(String file) {
+        return resource(file).map(bytes -> new String(bytes, UTF_8));
+    }
+
+    private static Optional<byte[]> resource(String file) {
+        try (InputStream in = OwnResources.open("apidrive/docs/" + file)) {
+            return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

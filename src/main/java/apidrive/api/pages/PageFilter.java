@@ -143,7 +143,7 @@ public final class PageFilter extends HttpFilter {
     /** Returns a file's bytes, or null. Not cached: files are small, and developers edit them while a node runs. */
     private byte[] read(String path) throws IOException {
         if (path.startsWith("/docs/")) {
-            return Documentation.render(path).map(html -> html.getBytes(StandardCharsets.UTF_8)).orElse(null);
+            return Documentation.read(path).orElse(null);
         }
         if (!TYPES.containsKey(suffix(path)) || path.contains("..")) {
             return null;

@@ -18,22 +18,41 @@ class DocumentationPagesTest {
         Map<String, String> pages = new HashMap<>();
         follow(URI.create("/docs/index.html"), pages);
 
-        assertThat(pages).containsKeys("/docs/install.html", "/docs/ops/backup/README.html");
-        assertThat(pages.get("/docs/settings.html")).contains("<table", "<title>Settings", "aria-current");
+        assertThat(pages).containsKeys("/docs/start/debian.html", "/docs/ops/bench/RESULTS.html");
+        assertThat(pages.get("/docs/reference/settings.html")).contains("<table", "<title>Settings");
+    }
+
+    @Test
+    void the_menu_opens_only_the_section_of_the_page() {
+        assertThat(Documentation.render("/docs/use/trash.html").orElseThrow())
+                .contains("<details open><summary>Use</summary>", "use/trash.html\" aria-current")
+                .containsOnlyOnce("<details open>");
+    }
+
+    @Test
+    void a_link_to_a_source_file_becomes_text() {
+        assertThat(Documentation.render("/docs/start/tomcat.html").orElseThrow()).contains("<code>context.xml</code>")
+                .doesNotContain("tomcat/context.xml\"");
+    }
+
+    @Test
+    void serves_screenshots_and_diagrams() {
+        assertThat(Stream.of("/docs/images/use-files.png", "/docs/images/layers.svg"))
+                .allSatisfy(path -> assertThat(Documentation.read(path)).isPresent());
     }
 
     @Test
     void renders_nothing_outside_the_documentation() {
         assertThat(Stream.of("/docs/page.html", "/docs/../docs/index.html", "/docs/index.md", "/docs//index.html",
-                "/docs/" + "a/".repeat(4_000) + "b.html").flatMap(path -> Documentation.render(path).stream()))
-                .isEmpty();
+                "/docs/images/../index.md", "/docs/images/none.png", "/docs/" + "a/".repeat(4_000) + "b.html")
+                .flatMap(path -> Documentation.read(path).stream())).isEmpty();
     }
 
     @Test
     void all_urls_are_relative_and_so_work_under_a_context_path() {
         assertThat(Documentation.render("/docs/index.html").orElseThrow()).contains("action=\"./index.html\"")
                 .doesNotContainPattern("(href|src|action)=\"[^.#]");
-        assertThat(Documentation.render("/docs/ops/backup/README.html").orElseThrow())
+        assertThat(Documentation.render("/docs/ops/bench/RESULTS.html").orElseThrow())
                 .contains("action=\"./../../index.html\"");
     }
 

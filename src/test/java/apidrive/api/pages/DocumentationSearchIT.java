@@ -15,8 +15,9 @@ import org.openqa.selenium.WebElement;
 /** The search that the browser runs over the pages of the documentation. */
 class DocumentationSearchIT extends PageFixture {
     @ParameterizedTest
-    @CsvSource({"How do I share a folder?, sharing.html", "webdav Windows, webdav.html#windows",
-        "EXIT CODE, command-line.html#exit-codes", "APIDRIVE_HEAL_DELAY, settings.html"})
+    @CsvSource({"How do I share a folder?, use/share.html", "webdav Windows, use/network-drive.html#windows",
+        "EXIT CODE, use/command-line.html#exit-codes", "APIDRIVE_HEAL_DELAY, reference/settings.html",
+        "forgot password, use/password.html", "disk is full, operate/disk-space.html"})
     void the_best_results_are_the_sections_about_the_words(String query, String url) {
         assertThat(search(query).stream().limit(3)).map(link -> link.getDomProperty("href"))
                 .anyMatch(href -> href.contains("/docs/" + url));
@@ -24,7 +25,7 @@ class DocumentationSearchIT extends PageFixture {
 
     @Test
     void a_result_has_page_heading_and_a_marked_passage() {
-        assertThat(search("apidriveignore")).map(WebElement::getText).contains("Command line › Excluding files");
+        assertThat(search("apidriveignore")).map(WebElement::getText).contains("Use the command line › Exclude files");
         assertThat(browser.find(".results mark").getText()).isEqualTo("apidriveignore");
     }
 

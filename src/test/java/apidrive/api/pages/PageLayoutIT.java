@@ -69,7 +69,7 @@ class PageLayoutIT extends PageFixture {
     void the_documentation_is_searched_by_keyboard(String name, String scheme, int width, int height) {
         browser.size(width, height);
         browser.colours(scheme);
-        browser.driver.get(node.uri("/docs/ops/backup/README.html").toString());
+        browser.driver.get(node.uri("/docs/ops/bench/RESULTS.html").toString());
         new Actions(browser.driver).sendKeys("/", "exclude files", Keys.ENTER).perform();
         browser.awaitText("for “exclude files”");
         browser.screenshot("docs-search-" + name);
@@ -77,7 +77,7 @@ class PageLayoutIT extends PageFixture {
         assertFitsAndIsAccessible();
 
         browser.find(".results a").sendKeys(Keys.ENTER);
-        String section = node.uri("/docs/command-line.html") + "#excluding-files";
+        String section = node.uri("/docs/use/command-line.html") + "#exclude-files";
         browser.await("the section", () -> browser.driver.getCurrentUrl().equals(section));
         assertThat(browser.consoleWarnings()).isEmpty();
     }
