@@ -1,5 +1,5 @@
 # Patroni 3.0 or newer on each of three PostgreSQL servers that keep the directory of API Drive. The steps are in
-# high-availability.md of the documentation. Tested by ops/test/patroni, with Debian 12's Patroni 3.0.2.
+# operate/patroni.md of the documentation. Tested by ops/test/patroni, with Debian 12's Patroni 3.0.2.
 #
 # Copy to /etc/patroni/config.yml, and let only the user postgres read it. Replace THIS_NAME with db1, db2 or db3,
 # example.org with your domain, 10.0.0.0/24 with the network of your servers, and the four words that end in _SECRET

@@ -1,5 +1,5 @@
--- Creates a role that can only read the views of schema apidrive_view (src/site/markdown/sql-views.md). Run it as a
--- superuser in the node's database, after a node of this version or newer has started once. It is safe to run again:
+-- Creates a role that can only read the views of schema apidrive_view (src/site/markdown/reference/sql-views.md).
+-- Run it as a superuser in the node's database, after a node has started once. It is safe to run again:
 --   psql -d apidrive -v reader=reporting -v owner=apidrive_owner -f ops/postgresql/reader.sql
 -- The role has no password yet: set one (ALTER ROLE reporting PASSWORD ...), or use another method in pg_hba.conf.
 -- Tested by ops/test/postgresql.

@@ -1,4 +1,5 @@
 # Alerts for API Drive, each with the action to take. Severity page wakes an operator; ticket can wait until tomorrow.
+# The annotation runbook is the path of the alert's help on any node.
 # Alerts about a database are grouped by the label node (set in prometheus.yml), so that several WARs on one database
 # alert once. ops/test/prometheus runs unit tests of these rules, and loads them with a real node.
 
@@ -28,6 +29,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer /metrics"
           action: "Is the process running? GET /health/live, then the log (journalctl -u apidrive)."
+          runbook: /docs/operate/alerts.html#apidrivedown
 
       - alert: ApiDriveNodeUnnamed
         expr: up{job="apidrive", node=""}
@@ -36,6 +38,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no node label, so its alerts are mixed with those of other nodes"
           action: "Add the label in prometheus.yml, as ops/prometheus/prometheus.yml does."
+          runbook: /docs/operate/alerts.html#apidrivenodeunnamed
 
       - alert: ApiDriveNotReady
         expr: max by (job, node) (apidrive_ready{job="apidrive"} == 0)
@@ -44,6 +47,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }} cannot store or serve files"
           action: "GET /health/ready says what is missing. Usually PostgreSQL is down or not responding: check its service and log."
+          runbook: /docs/operate/alerts.html#apidrivenotready
 
       # The drive's own health checks: 0 ok, 1 warning, 2 unknown, 3 critical. All full nodes report the same checks, so
       # each alerts once. A storage node knows nothing of the directory.
@@ -62,6 +66,7 @@ groups:
         annotations:
           summary: "The drive needs you now: {{ $labels.problem }}"
           action: "The overview of the admin page, or 'apidrive status', names the server and the cause, and says what to do."
+          runbook: /docs/operate/alerts.html#apidrivecritical
 
       - alert: ApiDriveHealthUnknown
         expr: apidrive:health_check:max == 2
@@ -70,6 +75,7 @@ groups:
         annotations:
           summary: "The health of the drive is unknown, because the check {{ $labels.check }} has no result"
           action: "The overview of the admin page, or 'apidrive status', names the server and the cause, and says what to do."
+          runbook: /docs/operate/alerts.html#apidrivehealthunknown
 
       - alert: ApiDriveWarning
         expr: apidrive:health_check:max{check!~"backup|pieces|stores"} == 1
@@ -78,6 +84,7 @@ groups:
         annotations:
           summary: "The drive needs attention: {{ $labels.problem }}"
           action: "The overview of the admin page, or 'apidrive status', names the server and the cause, and says what to do."
+          runbook: /docs/operate/alerts.html#apidrivewarning
 
       - alert: ApiDriveNoBackup
         expr: apidrive:health_check:max{check="backup"} == 1
@@ -86,6 +93,7 @@ groups:
         annotations:
           summary: "The last backup has failed, or there has been none for two days"
           action: "Open Backups on the admin page: it shows why the last run failed, or lets you set up backups."
+          runbook: /docs/operate/alerts.html#apidrivenobackup
 
       # A desktop member may sleep overnight, and repair waits 12 hours for it.
       - alert: ApiDrivePiecesMissing
@@ -95,6 +103,7 @@ groups:
         annotations:
           summary: "Pieces of files have been missing for a day"
           action: "The admin page names the failing stores. Their owners must bring them back, or add other stores for the repair."
+          runbook: /docs/operate/alerts.html#apidrivepiecesmissing
 
       # Fires for a directory that has standbys, or had synchronous ones within the last day.
       - alert: ApiDriveCommitsNotSynchronous
@@ -110,6 +119,7 @@ groups:
         annotations:
           summary: "The directory confirms changes before a standby has them"
           action: "A failover can lose confirmed changes. Set synchronous_standby_names, or synchronous_mode_strict in Patroni."
+          runbook: /docs/operate/alerts.html#apidrivecommitsnotsynchronous
 
       # Fires only for a drive that could lose a machine within the last week. A restart of a node takes less time.
       - alert: ApiDriveNoMachineMayFail
@@ -121,6 +131,7 @@ groups:
         annotations:
           summary: "The loss of one more machine can stop the drive"
           action: "The overview of the admin page, or 'apidrive status', says why and what to do."
+          runbook: /docs/operate/alerts.html#apidrivenomachinemayfail
 
       # One failover needs no operator.
       - alert: ApiDriveRepeatedFailovers
@@ -129,6 +140,7 @@ groups:
         annotations:
           summary: "The primary of the directory has failed {{ $value }} times in 24 hours"
           action: "The view Servers of the admin page lists the failovers. Check the logs, disks and network of those servers."
+          runbook: /docs/operate/alerts.html#apidriverepeatedfailovers
 
       - alert: ApiDriveInternalErrors
         expr: sum by (job, node, instance) (rate(apidrive_http_requests_seconds_count{job="apidrive", status="500"}[5m])) > 0
@@ -137,6 +149,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has answered 500 for five minutes"
           action: "Search the log for the instance id of an answer to find its stack trace."
+          runbook: /docs/operate/alerts.html#apidriveinternalerrors
 
       - alert: ApiDriveRefusing
         expr: >-
@@ -147,6 +160,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} answers 503 to {{ $value | humanizePercentage }} of its requests"
           action: "A queue is full or the database is down: GET /health/ready shows which. Then check PostgreSQL's log and disks."
+          runbook: /docs/operate/alerts.html#apidriverefusing
 
       - alert: ApiDriveSlotsFullSoon
         expr: >-
@@ -160,6 +174,7 @@ groups:
         annotations:
           summary: "{{ $labels.node }} will have no free slot within four days, at the pace of the last six hours"
           action: "Raise APIDRIVE_SLOTS if the disk has room, or add nodes until there are more nodes than copies."
+          runbook: /docs/operate/alerts.html#apidriveslotsfullsoon
 
       - alert: ApiDriveChunksDamaged
         expr: increase(apidrive_chunks_damaged_total{job="apidrive"}[1h]) > 0
@@ -167,6 +182,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} found bytes that do not match their digest"
           action: "Suspect the disk or memory under PostgreSQL (dmesg, SMART, data checksums). Storing a chunk again repairs it."
+          runbook: /docs/operate/alerts.html#apidrivechunksdamaged
 
       - alert: ApiDriveStoreQueueLong
         expr: min_over_time(apidrive_store_queue{job="apidrive"}[5m]) > 256
@@ -174,6 +190,7 @@ groups:
         annotations:
           summary: "{{ $value }} or more chunks have been waiting to be stored at {{ $labels.instance }} for five minutes"
           action: "PostgreSQL writes more slowly than clients send: check its disk. At 1,024 waiting chunks, stores are refused."
+          runbook: /docs/operate/alerts.html#apidrivestorequeuelong
 
       - alert: ApiDriveRetrieveQueueLong
         expr: min_over_time(apidrive_retrieve_queue{job="apidrive"}[5m]) > 64
@@ -181,6 +198,7 @@ groups:
         annotations:
           summary: "{{ $value }} or more retrievals have been waiting for the database at {{ $labels.instance }} for five minutes"
           action: "Give PostgreSQL more memory, or raise APIDRIVE_CACHE_BYTES. Beyond 256, retrievals are refused."
+          runbook: /docs/operate/alerts.html#apidriveretrievequeuelong
 
       - alert: ApiDriveStoresSlow
         expr: >-
@@ -191,6 +209,7 @@ groups:
         annotations:
           summary: "A store at {{ $labels.instance }} takes {{ $value | humanizeDuration }} on average"
           action: "Writes are waiting for flushes: check PostgreSQL's disk and checkpoints (ops/postgresql/apidrive.conf)."
+          runbook: /docs/operate/alerts.html#apidrivestoresslow
 
       - alert: ApiDriveRetrievalsSlow
         expr: >-
@@ -201,6 +220,7 @@ groups:
         annotations:
           summary: "A retrieval at {{ $labels.instance }} takes {{ $value | humanizeDuration }} on average"
           action: "PostgreSQL reads from a busy disk: give it more memory, or raise APIDRIVE_CACHE_BYTES."
+          runbook: /docs/operate/alerts.html#apidriveretrievalsslow
 
       - alert: ApiDriveJobFailing
         expr: >-
@@ -211,6 +231,7 @@ groups:
         annotations:
           summary: "Every step of job {{ $labels.exported_job }} at {{ $labels.instance }} has failed for half an hour"
           action: "The log names the cause. While the expiry job fails, expired chunks keep their slots and no new partition is made."
+          runbook: /docs/operate/alerts.html#apidrivejobfailing
 
       - alert: ApiDriveHeapFull
         expr: >-
@@ -221,6 +242,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap"
           action: "Raise -Xmx, or lower APIDRIVE_CACHE_BYTES."
+          runbook: /docs/operate/alerts.html#apidriveheapfull
 
       # Does not fire while copies are being made, for example on a second node that has just joined.
       - alert: ApiDriveOneCopyLeft
@@ -235,6 +257,7 @@ groups:
         annotations:
           summary: "{{ $value }} chunks have only one copy left, according to {{ $labels.node }}"
           action: "Do not stop any server listed in apidrive_risk_chunks, and restart those that are down. The others heal what they can."
+          runbook: /docs/operate/alerts.html#apidriveonecopyleft
 
       - alert: ApiDriveNoCopyReachable
         expr: max by (job, node) (sum by (job, node, instance) (apidrive_copies_chunks{job="apidrive", known="0"}) > 0)
@@ -243,6 +266,7 @@ groups:
         annotations:
           summary: "{{ $value }} chunks are on no server that {{ $labels.node }} can reach"
           action: "Restart the servers that are down: they have the only copies. Do not remove (forget) any of them."
+          runbook: /docs/operate/alerts.html#apidrivenocopyreachable
 
       - alert: ApiDriveStripesUnreadable
         expr: max by (job) (apidrive_stripes_unreadable{job="apidrive"} > 0)
@@ -251,3 +275,4 @@ groups:
         annotations:
           summary: "{{ $value }} stripes lack too many pieces to be read"
           action: "Bring the failing stores back: they have the only pieces. The view apidrive_view.incomplete_stripes names the spaces."
+          runbook: /docs/operate/alerts.html#apidrivestripesunreadable

@@ -21,6 +21,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: page}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivedown
               summary: a does not answer /metrics
               action: "Is the process running? GET /health/live, then the log (journalctl -u apidrive)."
 
@@ -38,6 +39,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, node: a, severity: page}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivenotready
               summary: a cannot store or serve files
               action: "GET /health/ready says what is missing. Usually PostgreSQL is down or not responding: check its service and log."
 
@@ -64,6 +66,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, severity: page}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivecommitsnotsynchronous
               summary: The directory confirms changes before a standby has them
               action: "A failover can lose confirmed changes. Set synchronous_standby_names, or synchronous_mode_strict in Patroni."
 
@@ -81,6 +84,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, severity: page}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivecommitsnotsynchronous
               summary: The directory confirms changes before a standby has them
               action: "A failover can lose confirmed changes. Set synchronous_standby_names, or synchronous_mode_strict in Patroni."
 
@@ -107,6 +111,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivenomachinemayfail
               summary: The loss of one more machine can stop the drive
               action: "The overview of the admin page, or 'apidrive status', says why and what to do."
       - eval_time: 15m
@@ -114,6 +119,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidriverepeatedfailovers
               summary: The primary of the directory has failed 3 times in 24 hours
               action: "The view Servers of the admin page lists the failovers. Check the logs, disks and network of those servers."
 
@@ -151,6 +157,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, node: a, severity: page}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidriveonecopyleft
               summary: 4700 chunks have only one copy left, according to a
               action: "Do not stop any server listed in apidrive_risk_chunks, and restart those that are down. The others heal what they can."
 
@@ -165,6 +172,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivenodeunnamed
               summary: a has no node label, so its alerts are mixed with those of other nodes
               action: "Add the label in prometheus.yml, as ops/prometheus/prometheus.yml does."
 
@@ -195,6 +203,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: page}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidriveinternalerrors
               summary: a has answered 500 for five minutes
               action: Search the log for the instance id of an answer to find its stack trace.
       - eval_time: 25m
@@ -202,6 +211,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: page}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidriverefusing
               summary: a answers 503 to 9.077% of its requests
               action: "A queue is full or the database is down: GET /health/ready shows which. Then check PostgreSQL's log and disks."
 
@@ -228,10 +238,12 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, node: full, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidriveslotsfullsoon
               summary: full will have no free slot within four days, at the pace of the last six hours
               action: Raise APIDRIVE_SLOTS if the disk has room, or add nodes until there are more nodes than copies.
           - exp_labels: {job: apidrive, node: filling, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidriveslotsfullsoon
               summary: filling will have no free slot within four days, at the pace of the last six hours
               action: Raise APIDRIVE_SLOTS if the disk has room, or add nodes until there are more nodes than copies.
 
@@ -250,6 +262,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: page}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivechunksdamaged
               summary: a found bytes that do not match their digest
               action: Suspect the disk or memory under PostgreSQL (dmesg, SMART, data checksums). Storing a chunk again repairs it.
 
@@ -270,6 +283,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivestorequeuelong
               summary: 300 or more chunks have been waiting to be stored at a for five minutes
               action: "PostgreSQL writes more slowly than clients send: check its disk. At 1,024 waiting chunks, stores are refused."
       - eval_time: 15m
@@ -277,6 +291,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidriveretrievequeuelong
               summary: 100 or more retrievals have been waiting for the database at a for five minutes
               action: "Give PostgreSQL more memory, or raise APIDRIVE_CACHE_BYTES. Beyond 256, retrievals are refused."
 
@@ -305,6 +320,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, instance: slow, node: slow, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivestoresslow
               summary: A store at slow takes 2s on average
               action: "Writes are waiting for flushes: check PostgreSQL's disk and checkpoints (ops/postgresql/apidrive.conf)."
       - eval_time: 30m
@@ -312,6 +328,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, instance: slow, node: slow, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidriveretrievalsslow
               summary: A retrieval at slow takes 1s on average
               action: "PostgreSQL reads from a busy disk: give it more memory, or raise APIDRIVE_CACHE_BYTES."
 
@@ -332,6 +349,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, node: a, exported_job: expiry, severity: page}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivejobfailing
               summary: Every step of job expiry at a has failed for half an hour
               action: The log names the cause. While the expiry job fails, expired chunks keep their slots and no new partition is made.
 
@@ -352,6 +370,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, instance: a, node: a, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidriveheapfull
               summary: a uses 95% of its heap
               action: Raise -Xmx, or lower APIDRIVE_CACHE_BYTES.
 
@@ -380,6 +399,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, node: a, severity: page}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidriveonecopyleft
               summary: 77 chunks have only one copy left, according to a
               action: "Do not stop any server listed in apidrive_risk_chunks, and restart those that are down. The others heal what they can."
       - eval_time: 30m
@@ -387,6 +407,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, node: a, severity: page}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivenocopyreachable
               summary: 3 chunks are on no server that a can reach
               action: "Restart the servers that are down: they have the only copies. Do not remove (forget) any of them."
 
@@ -406,6 +427,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivestripesunreadable
               summary: 2 stripes lack too many pieces to be read
               action: "Bring the failing stores back: they have the only pieces. The view apidrive_view.incomplete_stripes names the spaces."
       - {eval_time: 40m, alertname: ApiDriveStripesUnreadable}
@@ -427,6 +449,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, check: directory, problem: directory unavailable, severity: page}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivecritical
               summary: "The drive needs you now: directory unavailable"
               action: "The overview of the admin page, or 'apidrive status', names the server and the cause, and says what to do."
 
@@ -451,6 +474,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, check: disk, problem: disk full or nearly full, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivewarning
               summary: "The drive needs attention: disk full or nearly full"
               action: "The overview of the admin page, or 'apidrive status', names the server and the cause, and says what to do."
       - eval_time: 20m
@@ -458,6 +482,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, check: copies, problem: copies missing, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivehealthunknown
               summary: "The health of the drive is unknown, because the check copies has no result"
               action: "The overview of the admin page, or 'apidrive status', names the server and the cause, and says what to do."
       - eval_time: 65m
@@ -465,6 +490,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, check: backup, problem: no good backup, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivenobackup
               summary: "The last backup has failed, or there has been none for two days"
               action: "Open Backups on the admin page: it shows why the last run failed, or lets you set up backups."
       - eval_time: 1450m
@@ -472,5 +498,6 @@ tests:
         exp_alerts:
           - exp_labels: {job: apidrive, check: pieces, problem: pieces missing, severity: ticket}
             exp_annotations:
+              runbook: /docs/operate/alerts.html#apidrivepiecesmissing
               summary: "Pieces of files have been missing for a day"
               action: "The admin page names the failing stores. Their owners must bring them back, or add other stores for the repair."

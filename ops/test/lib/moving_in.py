@@ -6,14 +6,14 @@ import datetime
 import gzip
 import io
 import os
-import pathlib
 import random
 import sys
 
 import boto3
 
 BUCKET = "photos"
-PAGE = pathlib.Path("src/site/markdown/s3-moving-in.md")
+ARRIVES = {"mc": {"bytes", "headers", "metadata", "ETag", "tags", "folder marker"},
+           "rclone": {"bytes", "headers", "metadata", "ETag", "file date"}}
 HEADERS = {"ContentType": "text/x-test", "ContentEncoding": "gzip", "ContentDisposition": "inline",
            "ContentLanguage": "de", "CacheControl": "max-age=5"}
 old, new = (boto3.client("s3", region_name="us-east-1", endpoint_url=os.environ[side + "_URL"],
@@ -72,28 +72,25 @@ def listed_time(client):
 
 
 def check(program):
-    """Compares what has arrived with the page's table. The rows are found by their beginnings."""
+    """Compares what has arrived with what the program should bring."""
     arrived = {
-        "Key and bytes": contents(old) == contents(new),
-        "`Content-Type`": all(same("rich", field) for field in HEADERS),
-        "Metadata": head(new, "rich")["Metadata"].get("colour") == "red",
-        "Tags": new.get_object_tagging(Bucket=BUCKET, Key="rich")["TagSet"] == [{"Key": "a", "Value": "b"}],
-        "An empty object": "empty/" in keys(new),
-        "The old time": has_old_time(),
-        "`LastModified`": listed_time(old) == listed_time(new),
-        "ETag of an upload": same("rich", "ETag"),
-        "ETag of a multipart": same("large", "ETag"),
-        "Checksum": same("rich", "ChecksumSHA256"),
-        "`Expires`": same("rich", "Expires"),
-        "Storage class": same("rich", "StorageClass"),
-        "Earlier versions": len(versions(new)) > 1 or versions(new)[0] in versions(old),
+        "bytes": contents(old) == contents(new),
+        "headers": all(same("rich", field) for field in HEADERS),
+        "metadata": head(new, "rich")["Metadata"].get("colour") == "red",
+        "tags": new.get_object_tagging(Bucket=BUCKET, Key="rich")["TagSet"] == [{"Key": "a", "Value": "b"}],
+        "folder marker": "empty/" in keys(new),
+        "file date": has_old_time(),
+        "LastModified": listed_time(old) == listed_time(new),
+        "ETag": same("rich", "ETag"),
+        "multipart ETag": same("large", "ETag"),
+        "checksum": same("rich", "ChecksumSHA256"),
+        "Expires": same("rich", "Expires"),
+        "storage class": same("rich", "StorageClass"),
+        "earlier versions": len(versions(new)) > 1 or versions(new)[0] in versions(old),
     }
-    table = PAGE.read_text().partition("| Of each object")[2].partition("\n\n")[0].splitlines()
-    column = table[0].split("|").index(f" {program} ") + 1
-    for row, (beginning, has_arrived) in zip(table[2:], arrived.items(), strict=True):
-        cells = [cell.strip() for cell in row.split("|")]
-        if not cells[1].startswith(beginning) or cells[column] != ("yes" if has_arrived else "no"):
-            sys.exit(f"with {program}, '{beginning}' arrives: {has_arrived}; but the page says {row}")
+    found = {name for name, has_arrived in arrived.items() if has_arrived}
+    if found != ARRIVES[program]:
+        sys.exit(f"{program} brought {sorted(found)}, but should bring {sorted(ARRIVES[program])}")
 
 
 {"fill": fill, "change": change, "check": check}[sys.argv[1]](*sys.argv[2:])

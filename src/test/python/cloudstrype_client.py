@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Conformance client for the Cloudstrype protocols.
 
-It follows cloudstrype.md and cloudstrype-accounts.md in src/site/markdown.
+It follows cloudstrype.md and cloudstrype-accounts.md in src/site/markdown/reference.
 Environment: BASE_URL (a single node); JWT, USERNAME, PASSWORD (an ordinary user); OTHER_JWT (a second user).
-"Guess" marks what the original, which protocols.md links, leaves open.
+"Guess" marks what the original, which cloudstrype.md links, leaves open.
 """
 import hashlib
 import http.client

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Conformance client for the Hifadhi protocol. It follows src/site/markdown/hifadhi.md.
+"""Conformance client for the Hifadhi protocol. It follows src/site/markdown/reference/hifadhi.md.
 
 Environment: GOSSIP_URL (instance Kalahari), MEMBER_URL (instance Sahara, registered with it), SHARD_KEY.
 Calls must come from 127.0.0.1, which must not be a trusted proxy. Use a fresh shard: the last tests change it.
-"Guess" marks what the original, which protocols.md links, leaves open.
+"Guess" marks what the original, which that page links, leaves open.
 """
 import http.client
 import json

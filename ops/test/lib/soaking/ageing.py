@@ -1,6 +1,6 @@
 """Makes retention times of days end within minutes.
 
-When a row has waited for KEPT_SECONDS, an UPDATE moves its times back by the retention that database-size.md has. Jobs
+When a row has waited for KEPT_SECONDS, an UPDATE moves its times back by the retention in reference/tables.md. Jobs
 with long intervals are then started through the admin API. Only the product deletes rows, and no clock is changed.
 """
 

@@ -1,4 +1,4 @@
-"""Follows "Shrink a node's database" in network.md, on the node that has the primary."""
+"""Shrinks the node that has the primary, by a drain and a new join (operate/replace-server.md)."""
 
 import shutil
 

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 
 import apidrive.app.launch.WarProcess;
 import apidrive.testing.Programs;
@@ -35,21 +34,9 @@ public final class DocumentedCommands {
     private DocumentedCommands() {
     }
 
-    /** Returns the names of all pages, such as {@code api.md}. */
-    static List<String> pages() throws IOException {
-        try (Stream<Path> files = Files.list(PAGES)) {
-            return Stream.concat(Stream.of(README),
-                    files.map(file -> file.getFileName().toString()).sorted()).toList();
-        }
-    }
-
-    static Path path(String page) {
-        return page.equals(README) ? Path.of(README) : PAGES.resolve(page);
-    }
-
-    /** Returns the text of a page. */
+    /** Returns the text of a page, such as {@code use/s3.md}. */
     public static String page(String name) throws IOException {
-        return Files.readString(path(name));
+        return Files.readString(name.equals(README) ? Path.of(README) : PAGES.resolve(name));
     }
 
     /** Returns the shell blocks of a page, each with its trailing newline. */

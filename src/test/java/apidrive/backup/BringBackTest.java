@@ -95,8 +95,8 @@ class BringBackTest {
         makePoint();
         root.put(FILES + "public/a+b/plan.txt", "new").ok();
         Path token = Files.writeString(home.resolve("token"), TestAccounts.administratorToken(node));
-        String commands = DocumentedCommands.blocks("bring-back.md").get(0).replaceAll("apidrive | +#.*", "")
-                .replace("1 ada/plans", point + " public/a+b").replace("budget.ods", "plan.txt");
+        String commands = DocumentedCommands.blocks("administer/bring-back.md").get(0).replace("apidrive ", "")
+                .replace("1 jonas/plans", point + " public/a+b").replace("budget.ods", "plan.txt");
 
         List<Cli.Run> runs = commands.lines()
                 .map(line -> line + " --server " + node.uri("") + " --token-file " + token)

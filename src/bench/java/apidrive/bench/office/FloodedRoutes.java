@@ -72,7 +72,7 @@ final class FloodedRoutes {
                 number -> get(API + "account"),
                 number -> get(API + "chunk/" + chunk),
                 number -> get(API + "openapi.json", Map.of()),
-                number -> get("/docs/api.html", Map.of()),
+                number -> get("/docs/reference/routes.html", Map.of()),
                 number -> List.of(dav("PROPFIND", "tree/0/", "Depth", "1")),
                 number -> List.of(owner.request("OPTIONS", "/s3/tree/0", preflight, FileStore.TYPE, new byte[0])));
     }

@@ -31,7 +31,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.UriInfo;
 
-/** Finds files and folders by name and by contents. Parameters and examples: the documentation page "Search". */
+/** Finds files and folders by name and by contents. */
 @Path("/api/drive/search")
 @Produces(Format.JSON_TYPE)
 public final class SearchResource {

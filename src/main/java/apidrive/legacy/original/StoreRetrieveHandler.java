@@ -28,7 +28,7 @@ import jakarta.servlet.http.HttpServletResponse;
 
 /**
  * Stores and returns chunks with the request bodies of the original API Drive. Bodies: {@link apidrive.common.wire};
- * examples: the documentation page "API".
+ * examples: {@code docs/reference/original-api-drive.html}.
  */
 public final class StoreRetrieveHandler implements Handler {
     private static final String STORE = "/api/drive/store";

@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import apidrive.DocumentedCommands;
 import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Digest;
@@ -74,23 +73,17 @@ class CurlIT {
     }
 
     @Test
-    void documented_commands_store_read_and_resume_objects() throws Exception {
-        Files.write(folder.resolve("holiday.mp4"), data);
-        String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + url(""),
-                String.join("", DocumentedCommands.blocks("objects.md")),
-                "curl -sI -H 'Tus-Resumable: 1.0.0' $upload | tr -d '\\r' | sed -n 's/^Object-Location: //p'",
-                "echo \"/$root\"");
+    void an_upload_in_parts_has_the_root_of_a_plain_upload() throws Exception {
+        Files.write(folder.resolve("film.mp4"), data);
+        String plain = header(curl("-si", "--data-binary", "@film.mp4", url("/api/drive/object")), "Location");
+        String resumable = header(curl("-si", "--data-binary", "@film.mp4", "-H", "Tus-Resumable: 1.0.0",
+                "-H", "Upload-Length: " + data.length, "-H", "Content-Type: application/offset+octet-stream",
+                url("/api/drive/upload")), "Object-Location");
 
-        List<String> last = out.lines().skip(out.lines().count() - 2).toList();
-        assertThat(last.get(0)).as("an upload in parts gives the same root").endsWith(last.get(1))
-                .hasSizeGreaterThan(36);
-        assertThat(folder.resolve("big.bin")).hasSize(3_000_000).hasSameBinaryContentAs(folder.resolve("copy.bin"));
-        assertThat(out).contains(Digest.of(Files.readAllBytes(folder.resolve("big.bin"))) + "  -").contains("ETag: \""
-                + Digest.of(Files.readAllBytes(folder.resolve("big.bin"))) + '"')
-                .contains("\"FileName\":\"holiday.mp4\"");
-        assertThat(new String(Files.readAllBytes(folder.resolve("parts")), StandardCharsets.ISO_8859_1))
-                .contains("Content-Range: bytes 0-99/3000000", "Content-Range: bytes 2000000-2000099/3000000");
-        assertThat(folder.resolve("big.apidrive")).isNotEmptyFile();
+        assertThat(resumable).isNotNull().isEqualTo(plain);
+        assertThat(header(curl("-sI", url(plain)), "ETag")).isEqualTo("\"" + Digest.of(data) + "\"");
+        assertThat(curl("-s", "-r", "0-99,2000000-2000099", url(plain)))
+                .contains("Content-Range: bytes 0-99/", "Content-Range: bytes 2000000-2000099/");
     }
 
     /** Runs curl, which may fail, and returns its output. */

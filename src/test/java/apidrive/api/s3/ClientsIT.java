@@ -169,17 +169,44 @@ class ClientsIT {
     @Test
     void restic_backs_up_restores_and_prunes_as_documented() throws Exception {
         String out = run("/usr/bin/restic", """
-                export RESTIC_REPOSITORY=s3:http://$s3_host/backup RESTIC_PASSWORD=secret HOME=$PWD/files
+                export RESTIC_PASSWORD=secret HOME=$PWD/files
                 %s
                 diff -r ~ restored$HOME
                 rm ~/large
                 restic backup ~
                 restic forget --keep-last 1 --prune
-                restic check --read-data""".formatted(String.join("", DocumentedCommands.blocks("s3.md"))));
+                restic check --read-data""".formatted(documented("use/s3.md", "restic ")));
 
         assertThat(out).doesNotContain("retrying");
         assertThat(s3.client().listObjectsV2(request -> request.bucket("backup")).contents()).isNotEmpty()
                 .allMatch(object -> object.size() < 10_000);
+    }
+
+    @Test
+    void awscli_publishes_locks_and_expires_as_documented() throws Exception {
+        TestAccounts.invite(TestAccounts.administrator(node), "jonas");
+
+        String out = run("/usr/bin/aws", String.join("\n", "shopt -s expand_aliases", DocumentedCommands.STRICT_CURL,
+                "echo sand | tee beach.jpg backup.tar", documented("use/s3.md", "aws "), "rm beach.jpg",
+                documented("use/s3-public.md", "aws "), documented("use/s3-object-lock.md", "aws "),
+                "aws s3 mb s3://logs", documented("use/s3-lifecycle.md", "aws ")));
+
+        assertThat(folder.resolve("beach.jpg")).hasContent("sand");
+        assertThat(out).contains("COMPLIANCE", "RetainUntilDate", "old-logs");
+    }
+
+    @Test
+    void rclone_copies_a_folder_as_documented() throws Exception {
+        String out = run("/usr/bin/rclone", "mv files Documents\n" + documented("use/s3.md", "rclone "));
+
+        assertThat(out).contains("6 note.txt");
+    }
+
+    /** Returns the blocks of a page that use {@code program}, with the addresses of this test's node. */
+    private static String documented(String page, String program) throws IOException {
+        return String.join("", DocumentedCommands.blocks(page).stream().filter(one -> one.contains(program)).toList())
+                .replace("https://drive.example.org", node.uri("").toString())
+                .replace("https://s3.example.org", "http://127.0.0.1:" + S3_PORT);
     }
 
     /** Runs commands without the user's settings, and returns their output and errors. */

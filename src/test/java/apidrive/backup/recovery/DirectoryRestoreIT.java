@@ -48,7 +48,7 @@ class DirectoryRestoreIT {
         old.stop();
         old.setDatabaseUp(false);
 
-        assertThat(survivor.runWar(DocumentedCommands.blocks("restoring.md").get(0) + " --yes"))
+        assertThat(survivor.runWar(DocumentedCommands.blocks("operate/restore-directory.md").get(1) + " --yes"))
                 .contains(old.url() + " does not answer", "Restored 2 files", "epoch 2");
 
         survivor.awaitFile("last");
@@ -114,7 +114,7 @@ class DirectoryRestoreIT {
 
         assertThat(old.web().get(PUBLIC + "kept").status()).isEqualTo(503);
         assertThat(old.database.texts("SELECT is_behind FROM directory.identity")).containsExactly("t");
-        assertThat(old.runWar(DocumentedCommands.blocks("restoring.md").get(3))).contains("epoch 3");
+        assertThat(old.runWar(DocumentedCommands.blocks("operate/restore-database.md").get(3))).contains("epoch 3");
         old.awaitFile("kept");
     }
 

@@ -167,8 +167,8 @@ final class Machine {
 
     /** Runs a documented command line with this machine's settings; returns what it prints. */
     String runWar(String line) throws Exception {
-        List<String> arguments =
-                new ArrayList<>(List.of(line.replace("java -jar apidrive.war ", "").split("\\s+")));
+        String bare = line.replace("runuser -u apidrive -- apidrive ", "").replace(" --data /var/lib/apidrive", "");
+        List<String> arguments = new ArrayList<>(List.of(bare.split("\\s+")));
         arguments.addAll(List.of("--jdbc-url", database.jdbcUrl(), "--jdbc-user", TestDatabase.RUNNER,
                 "--jdbc-owner", TestDatabase.OWNER));
         settings.forEach((name, value) -> arguments.add("--" + name + "=" + value));

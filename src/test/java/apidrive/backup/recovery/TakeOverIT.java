@@ -54,7 +54,8 @@ class TakeOverIT {
         await().until(() -> survivor.web().get("/health/ready").status() == 503);
 
         assertThatThrownBy(() -> takeOver(survivor, false)).hasMessageContaining("Nothing was changed");
-        assertThat(survivor.runWar(DocumentedCommands.blocks("restoring.md").get(2) + " --yes")).contains("epoch 2");
+        assertThat(survivor.runWar(DocumentedCommands.blocks("operate/restore-directory.md").get(0) + " --yes"))
+                .contains("epoch 2");
 
         survivor.awaitFile("kept");
         assertThat(dataFingerprint(survivor)).isNotEqualTo(fingerprint);

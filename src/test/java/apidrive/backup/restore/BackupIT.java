@@ -107,7 +107,7 @@ class BackupIT {
         CompletableFuture<Void> load = CompletableFuture.runAsync(() -> writeAndDelete(isLoaded));
         await().until(() -> ACKNOWLEDGED.size() > 2);
         writtenBefore = List.copyOf(ACKNOWLEDGED);
-        runDocumented(DocumentedCommands.blocks("backup-command.md").get(0));
+        runDocumented(DocumentedCommands.blocks("operate/backup-command.md").get(0));
         isLoaded.set(false);
         load.join();
         IntStream.range(0, network.size()).forEach(network::stop);
@@ -120,7 +120,8 @@ class BackupIT {
 
     @Test
     void the_documented_restore_brings_everything_back_on_one_node() throws Exception {
-        runDocumented(DocumentedCommands.blocks("restore-backup.md").get(0));
+        Files.writeString(shared.resolve("apidrive.properties"), "slots = 500GiB");
+        runDocumented(DocumentedCommands.blocks("operate/restore.md").get(0));
 
         try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data",
                 shared.resolve("data").toString())) {
@@ -202,7 +203,7 @@ class BackupIT {
 
     @Test
     void the_documented_export_writes_a_space_from_the_backup() throws Exception {
-        runDocumented(DocumentedCommands.blocks("export.md").get(0));
+        runDocumented(DocumentedCommands.blocks("operate/restore.md").get(1));
 
         assertExported("ada", shared.resolve("ada-files"));
         assertThat(shared.resolve("ada-files/trashed")).doesNotExist();
@@ -327,7 +328,8 @@ class BackupIT {
         DocumentedCommands.run(shared,
                 "apidrive() { java -jar " + Path.of("target/apidrive.war").toAbsolutePath() + " \"$@\"; }",
                 commands.replace("/backup/drive", backup.toString()).replace("/var/lib/apidrive", "data")
-                        .replace("https://drive.example.org", serverUrl));
+                        .replace("https://drive.example.org", serverUrl).replace("/etc/apidrive/", "")
+                        .replace("runuser -u apidrive -- ", "").replace(" -o apidrive", ""));
     }
 
     private int restore(NodeConfig config, Path from, int nodes) throws Exception {

@@ -91,8 +91,24 @@ class HealthChecksTest {
 
     @Test
     void the_documentation_says_what_to_do_about_each_check() throws IOException {
-        assertThat(Files.readString(Path.of("src/site/markdown/health.md")))
-                .contains(Stream.of(Topic.values()).map(topic -> "`" + topic.text() + "`").toList());
+        assertThat(headings("health.md"))
+                .containsExactlyElementsOf(Stream.of(Topic.values()).map(Topic::text).toList());
+    }
+
+    @Test
+    void each_alert_points_to_its_section_of_the_documentation() throws IOException {
+        List<String> rules = Stream.of(Files.readString(Path.of("ops/prometheus/apidrive.rules.yml"))
+                .split("- alert: ")).skip(1).toList();
+        List<String> names = rules.stream().map(rule -> rule.lines().findFirst().orElseThrow()).toList();
+
+        assertThat(headings("alerts.md")).containsExactlyElementsOf(names);
+        assertThat(rules).zipSatisfy(names, (rule, name) -> assertThat(rule)
+                .containsIgnoringCase("runbook: /docs/operate/alerts.html#" + name + "\n"));
+    }
+
+    private static List<String> headings(String page) throws IOException {
+        return Files.readAllLines(Path.of("src/site/markdown/operate", page)).stream()
+                .filter(line -> line.startsWith("## ")).map(line -> line.substring("## ".length())).toList();
     }
 
     private void runJobs() {

@@ -45,7 +45,7 @@ class SchemaTest {
     @ParameterizedTest
     @ValueSource(strings = {"directory", "apidrive"})
     void the_documentation_states_a_limit_for_every_table(String schema) throws IOException {
-        String table = Files.readString(Path.of("src/site/markdown/database-size.md"))
+        String table = Files.readString(Path.of("src/site/markdown/reference/tables.md"))
                 .split("Tables in the schema `" + schema + "`")[1].split("\n\n")[0];
 
         assertThat(database.texts("SELECT relname FROM pg_class WHERE relkind IN ('r', 'p') AND NOT relispartition "

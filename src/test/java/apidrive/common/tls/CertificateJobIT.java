@@ -47,7 +47,7 @@ class CertificateJobIT {
 
     @Test
     void reads_the_certificate_of_the_documented_private_ca() throws Exception {
-        run("name=a.example.org\n" + DocumentedCommands.blocks("https.md").get(0));
+        run("name=a.example.org\n" + DocumentedCommands.blocks("operate/https.md").get(3));
 
         assertThat(job("a.example.org.pem", "a.example.org.key").current()).hasToString("CN=a.example.org");
     }

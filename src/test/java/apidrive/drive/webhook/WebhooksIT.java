@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.DocumentedCommands;
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
 import apidrive.client.Computer;
@@ -209,7 +210,7 @@ class WebhooksIT {
 
         Path printed = folder.resolve("printed");
         ProcessBuilder python = new ProcessBuilder("python3", "-c",
-                Files.readString(Path.of("src/site/markdown/webhooks.md")).split("```python\n")[1].split("```")[0],
+                DocumentedCommands.page("use/webhooks.md").split("```python\n")[1].split("```")[0],
                 Integer.toString(port)).redirectOutput(printed.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         python.environment().put("WEBHOOK_SECRET", added[5]);

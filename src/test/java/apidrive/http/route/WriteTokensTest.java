@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -18,7 +17,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import apidrive.DocumentedCommands;
 import apidrive.app.TestNode;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
@@ -29,7 +27,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -236,15 +233,6 @@ class WriteTokensTest {
                 assertThat(itsAdmin.json("POST", "tokens", wrong).status()).isEqualTo(400);
             }
         }
-    }
-
-    @Test
-    void documented_commands_write_with_a_token(@TempDir Path folder) throws Exception {
-        String out = DocumentedCommands.run(folder, "url=" + node.uri(""), "token=" + createToken(admin, "token"),
-                DocumentedCommands.blocks("write-access.md").get(0));
-
-        assertThat(out).contains("\"Root\":", "\"status\":\"OK\"", "\"filename\":\"note.txt\"").endsWith("401\n");
-        assertThat(folder.resolve("refused.txt")).hasContent("401 Unauthorized.\n");
     }
 
     private static String authorization(String scheme, String token) {

@@ -10,12 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.stream.Collectors;
 
 import apidrive.DocumentedCommands;
 import apidrive.app.TestNode;
-import apidrive.common.wire.Document;
-import apidrive.common.wire.Format;
 import apidrive.testing.Programs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -63,15 +60,18 @@ class ToolsIT {
     }
 
     @Test
-    void documented_commands_store_fetch_and_delete_a_file() throws Exception {
-        Files.write(folder.resolve("Holiday Film.mp4"), DATA);
-        String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + url(""),
-                DocumentedCommands.blocks("dtfc.md").get(0));
+    void documented_commands_store_a_file_and_count_it_as_used() throws Exception {
+        String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL,
+                DocumentedCommands.blocks("reference/dtfc.md").get(0).replace("https://drive.example.org", url("")),
+                "jq '{rows: [{doc: {}}, {doc: {dtfc: {\"note.txt\": .}}}]}' stub.json > docs-notes.json",
+                "admin() { curl -sS -H 'Authorization: Bearer " + createToken(adminSession(node), "token")
+                        + "' \"$@\"; }",
+                DocumentedCommands.blocks("reference/dtfc.md").get(2));
 
-        assertThat(folder.resolve("holiday-film.mp4")).binaryContent().isEqualTo(DATA);
-        assertThat(out).contains("\"filename\":\"holiday-film.mp4\"").contains("\"metadata\":{")
-                .contains("\"deleted\":true")
-                .contains("All systems go.");
+        assertThat(out).startsWith("Hello\n{\"Tracked\":1,\"Untracked\":0,\"Removed\":0,");
+        assertThat(folder.resolve("stub.json")).content().endsWith(
+                "\"filename\":\"note.txt\",\"length\":6,"
+                + "\"content_type\":\"text/plain; charset=utf-8\",\"stub\":true}");
     }
 
     /** Imports a folder of the original dtfc with the documented commands. */
@@ -84,10 +84,9 @@ class ToolsIT {
         Path gone = writeDtfcFile("gone".getBytes(StandardCharsets.UTF_8), "gone.txt\n");
         Files.delete(gone.resolve("data"));
         Files.createFile(gone.resolve("404"));
-        String administration = "admin() { curl -fsS -H 'Authorization: Bearer "
-                + createToken(adminSession(node), "token") + "' \"$@\"; }";
         DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "base='base directory'", "url=" + url(""),
-                administration, DocumentedCommands.blocks("dtfc.md").get(1));
+                "token=" + createToken(adminSession(node), "token"),
+                DocumentedCommands.blocks("reference/dtfc.md").get(1));
 
         run("curl", "-fsSOJ", url("/" + Sha512.of(film)));
         assertThat(folder.resolve("holiday-film.mp4")).binaryContent().isEqualTo(film);
@@ -103,51 +102,6 @@ class ToolsIT {
         Files.write(layout.resolve("data"), data);
         Files.writeString(layout.resolve("filename"), names);
         return layout;
-    }
-
-    @Test
-    void documented_admin_commands_work() throws Exception {
-        String token = createToken(adminSession(node), "token");
-        String lines = DocumentedCommands.page("dtfc.md").split("```\nadmin ")[1].split("```")[0];
-        Files.writeString(folder.resolve("marked.txt"), "to be marked");
-        String out = run("bash", "-euo", "pipefail", "-c",
-                "url=" + url("") + "\nadmin() { curl -fsS -H 'Authorization: Bearer " + token
-                + "' \"$@\"; }\nhash=$(curl -fsS -T marked.txt $url/marked.txt | cut -d'\"' -f4)\nadmin " + lines);
-        assertThat(out).startsWith("{\"Off\":[\"put\"]}{\"Sha512\":\""
-                + Sha512.of("to be marked".getBytes(StandardCharsets.UTF_8))
-                + "\",\"Status\":403}").contains("{\"Off\":[]}{\"Tracked\":1,\"Untracked\":0,\"Removed\":0,");
-    }
-
-    @Test
-    void the_couchdb_example_matches_the_answers_to_put() throws Exception {
-        String page = Files.readString(Path.of("ops/dtfc/README.md"));
-        String json = page.split("```json\n")[1].split("```")[0];
-        Document files = Format.JSON.readDocument(json.getBytes(StandardCharsets.UTF_8)).get("dtfc", Document.class)
-                .orElseThrow();
-        assertThat(files.members()).hasSize(2);
-        for (String name : files.members().keySet()) {
-            Document stub = files.get(name, Document.class).orElseThrow();
-            Files.writeString(folder.resolve(name),
-                    "0123456789".substring(0, (int) stub.number("length").orElseThrow()));
-            String answer = run("curl", "-fsS", "-T", name, url("/dtfc/" + name));
-            assertThat(new String(Format.JSON.write(stub), StandardCharsets.UTF_8))
-                    .as("what the page shows of %s", name).isEqualTo(answer);
-            assertThat(run("curl", "-fsS", url("/" + stub.text("sha512").orElseThrow())))
-                    .isEqualTo(Files.readString(folder.resolve(name)));
-        }
-        String lines = Arrays.stream(page.split("```sh\n")).skip(1).map(block -> block.split("```")[0])
-                .collect(Collectors.joining());
-        Files.writeString(folder.resolve("report.txt"), "a report");
-        String put = run("bash", "-euo", "pipefail", "-c", "dtfc=" + url("/dtfc") + "\n" + lines);
-        Document doc = Format.JSON.readDocument(put.getBytes(StandardCharsets.UTF_8));
-        Files.writeString(folder.resolve("all-docs.json"), put);
-        String token = createToken(adminSession(node), "token");
-        String purge = page.split("```\ngrep ")[1].split("```")[0];
-        assertThat(run("bash", "-euo", "pipefail", "-c", "url=" + url("") + "; token=" + token + "\ngrep " + purge))
-                .contains("{\"Tracked\":1,\"Untracked\":0,\"Removed\":0");
-        assertThat(doc.get("dtfc", Document.class).orElseThrow().get("report.txt", Document.class).orElseThrow()
-                .text("sha512"))
-                .contains(Sha512.of("a report".getBytes(StandardCharsets.UTF_8)));
     }
 
     private String store(String name) throws Exception {

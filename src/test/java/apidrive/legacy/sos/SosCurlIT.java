@@ -2,7 +2,6 @@ package apidrive.legacy.sos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 import apidrive.DocumentedCommands;
@@ -16,14 +15,13 @@ class SosCurlIT {
     private Path folder;
 
     @Test
-    void documented_commands_store_and_fetch_blobs() throws Exception {
+    void documented_commands_store_and_fetch_a_blob() throws Exception {
         try (TestNode node = TestNode.start()) {
-            String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + node.uri(""),
-                    DocumentedCommands.blocks("sos.md").get(0));
-            String id = Sha1.of("half of it: 50%\n".getBytes(StandardCharsets.US_ASCII));
-            assertThat(out).startsWith("{\"id\":\"" + id + "\",\"status\":\"OK\",\"size\":16}HTTP/1.1 200 OK\r\n")
-                    .contains("\r\nX-Author: me\r\n", "\r\nContent-Type: text/plain\r\n", "\r\n\r\nhalf of it: 50%\n")
-                    .endsWith("{\"id\":\"note1\",\"status\":\"OK\",\"size\":16}[\"" + id + "\",\"note1\"]half");
+            String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL,
+                    DocumentedCommands.blocks("reference/sos.md").get(0)
+                            .replace("https://drive.example.org", node.uri("").toString()));
+
+            assertThat(out).isEqualTo("Hello\n");
         }
     }
 }

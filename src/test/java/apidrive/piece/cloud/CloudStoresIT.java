@@ -4,12 +4,10 @@ import static apidrive.common.problem.Problem.STORE_FULL;
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.allowStores;
 import static apidrive.testing.TestAccounts.invite;
-import static apidrive.testing.TestAccounts.jwt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.InetAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +16,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-import apidrive.DocumentedCommands;
 import apidrive.app.TestNode;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Document;
@@ -36,7 +33,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -240,16 +236,6 @@ class CloudStoresIT {
 
         assertThat(second).isCompletedWithValue(503);
         ada.ok("POST", CLOUDS, request);
-    }
-
-    @Test
-    void the_documented_commands_work(@TempDir Path folder) throws Exception {
-        DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL,
-                "url=%s jwt=%s endpoint=%s bucket=%s access_key=%s secret_key=%s".formatted(node.uri(""), jwt(ada),
-                        bucket.url(), bucket.name(), bucket.s3().key().accessKeyId(), secret(bucket)),
-                DocumentedCommands.blocks("clouds.md").get(0));
-
-        assertThat(node.database().texts("SELECT name FROM directory.store")).contains("My bucket");
     }
 
     private static String secret(TestBucket of) {

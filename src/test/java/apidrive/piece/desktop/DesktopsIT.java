@@ -4,7 +4,6 @@ import static apidrive.piece.desktop.Wire.STAT;
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.allowStores;
 import static apidrive.testing.TestAccounts.invite;
-import static apidrive.testing.TestAccounts.jwt;
 import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -169,10 +168,8 @@ class DesktopsIT {
     }
 
     @Test
-    void no_table_contains_a_guid() throws Exception {
-        String out = DocumentedCommands.run(folder, DocumentedCommands.STRICT_CURL, "url=" + node.uri(""),
-                "jwt=" + jwt(ada), DocumentedCommands.blocks("members.md").get(0));
-        String guid = out.replaceFirst("(?s).*\"Guid\":\"([^\"]{36})\".*", "$1");
+    void no_table_contains_a_guid() {
+        String guid = guid(ada.ok("POST", ROUTE, "Name", "old laptop", "Client", "cloudstrype"));
 
         assertThat(guid).hasSize(36);
         assertThat(node.database().texts("SELECT s::text FROM directory.store s UNION ALL "

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Cloudstrype's chunks and files on one node. The numbers are those of the table in cloudstrype.md. */
+/** Cloudstrype's chunks and files on one node. */
 class CloudstrypeFilesTest {
     private static final String CHUNK = "/api/chunk/";
     private static final String INFO = "/api/filesystem/info";
