@@ -1,5 +1,5 @@
 # What the scripts ops/*/install have in common. They run in the top folder, and prepare their files in the folder $new.
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2034,SC2154
 
 war=/usr/share/apidrive/apidrive.war
 start_seconds=300  # a migration can take minutes
@@ -18,12 +18,18 @@ begin() {  # ARGUMENT…
 
 require_war() { [ -f target/apidrive.war ] || fail "first build target/apidrive.war: mvn package -Dmaven.test.skip"; }
 
-# Saves the drive's address in $new/settings. Sets $url, and the $host and $port on which the node should listen.
-save_url() {  # URL
+# Saves the server's address in $new/settings; without one, keeps the saved address. Sets $url, the $host and $port on
+# which the node should listen, and the array $options with the remaining arguments.
+save_url() {  # [URL] [OPTION…]
+  local saved
+  saved=$(setting url)
+  if [[ ${1:--} = -* ]]; then set -- "$saved" "$@"; fi
   [[ $1 =~ ^(https?)://([A-Za-z0-9.-]+)(:([0-9]+))?/?$ ]] \
     || fail "begin with the address of the drive, without a path, as in https://drive.example.org. See --help."
-  url=${1%/} host=0.0.0.0 port=${BASH_REMATCH[4]:-80}
+  url=${1%/} host=0.0.0.0 port=${BASH_REMATCH[4]:-80} options=("${@:2}")
   case ${BASH_REMATCH[2]} in localhost | 127.0.0.1) host=127.0.0.1 ;; esac
+  [[ $url != "$(setting public-url)" || $url = "${saved%/}" ]] \
+    || fail "$url is the address that all servers share. Leave it out, and this server keeps its own: $saved"
   save_setting url "$url"
   if [[ $url = https:* ]]; then
     host=127.0.0.1 port=8080
@@ -51,8 +57,10 @@ check_address() {
     || fail "--host needs a name or an IPv4 address, and the port must be from 1 to 65535."
 }
 
+is_listening() { (: < "/dev/tcp/$1/$2") 2> /dev/null; }  # HOST PORT
+
 check_port() {
-  if (: < "/dev/tcp/$host/$port") 2> /dev/null; then
+  if is_listening "$host" "$port"; then
     fail "another program uses the port $port. Stop it or choose another port, and run this script again."
   fi
 }
