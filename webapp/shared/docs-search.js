@@ -13,6 +13,9 @@ const ENDING = /(?<=\p{L}{4})(ing|ies|ed|es|e|s|y)$/u;
 // What a word adds to a section's score. Its passages add less than 1.
 const IN_HEADING = 4;
 const IN_TITLE = 2;
+// People who search want a task more often than a table, so other pages count less than the guides.
+const GUIDE = /\/docs\/(start|use|administer|operate)\//;
+const OTHER_PAGE = 0.5;
 
 /** Returns the beginnings of the words to find. "Sharing" gives "shar", which also finds "share". */
 function stemsOf(query) {
@@ -70,7 +73,8 @@ function find(sections, stems) {
     );
     const passage = section.passages.reduce((best, one) => (share(one) > share(best) ? one : best),
       section.passages[0] ?? '');
-    const score = scores.reduce((sum, one) => sum + one, words.length * share(passage));
+    const score = scores.reduce((sum, one) => sum + one, words.length * share(passage))
+      * (GUIDE.test(section.url) ? 1 : OTHER_PAGE);
     return words.length && !scores.includes(0) ? [{ ...section, passage, score }] : [];
   }).sort((one, other) => other.score - one.score);
 }

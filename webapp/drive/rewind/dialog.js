@@ -61,7 +61,7 @@ export function openRewind({ Space, Path }, givenMoment) {
       preview.EarlierPath === null && el('p', {}, 'This folder did not exist at that time.'),
       effectList(folder, moment, preview),
       el('p', { class: 'soft' }, changesAnything(preview)
-        ? 'The rewind destroys nothing, and you can undo it.'
+        ? 'You can undo the rewind. What it replaces is kept as long as your versions have room.'
         : 'A rewind to that time would change nothing.'),
     ], [back(), browse, changesAnything(preview) && submit('Rewind')], start);
   }, back()];

@@ -7,7 +7,7 @@ import { card, el, intro } from '../../dom.js';
 
 export const links = {
   title: 'Links',
-  help: 'docs/use/link.html',
+  help: 'docs/administer/public-access.html#set-rules-for-links',
   async show(view, { notify, reload }) {
     const [policy, { Count }] = await Promise.all([api.get('policy'), api.get('shares/old-links')]);
     const choices = form([

@@ -143,6 +143,6 @@ record UsePictures(Page page, Stage stage) {
         jonas.put("Press%20release.md", "Overwritten by mistake");
         jonas.post("Catalogue.pdf?move=Untitled.pdf");
         return page.open("mara", "/drive/#files/marketing/").click("Rewind").click("Enter an exact time")
-                .fill("moment", before).click("Continue").see("destroys nothing").dialog();
+                .fill("moment", before).click("Continue").see("You can undo").dialog();
     }
 }

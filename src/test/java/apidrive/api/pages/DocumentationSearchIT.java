@@ -17,7 +17,9 @@ class DocumentationSearchIT extends PageFixture {
     @ParameterizedTest
     @CsvSource({"How do I share a folder?, use/share.html", "webdav Windows, use/network-drive.html#windows",
         "EXIT CODE, use/command-line.html#exit-codes", "APIDRIVE_HEAL_DELAY, reference/settings.html",
-        "forgot password, use/password.html", "disk is full, operate/disk-space.html"})
+        "forgot password, use/password.html", "disk is full, operate/disk-space.html",
+        "recover deleted file, use/trash.html", "add user, administer/invite.html",
+        "storage full, use/free-space.html"})
     void the_best_results_are_the_sections_about_the_words(String query, String url) {
         assertThat(search(query).stream().limit(3)).map(link -> link.getDomProperty("href"))
                 .anyMatch(href -> href.contains("/docs/" + url));

@@ -114,7 +114,7 @@ class DirectoryRestoreIT {
 
         assertThat(old.web().get(PUBLIC + "kept").status()).isEqualTo(503);
         assertThat(old.database.texts("SELECT is_behind FROM directory.identity")).containsExactly("t");
-        assertThat(old.runWar(DocumentedCommands.blocks("operate/restore-database.md").get(3))).contains("epoch 3");
+        assertThat(old.runWar(DocumentedCommands.blocks("operate/restore-database.md").get(4))).contains("epoch 3");
         old.awaitFile("kept");
     }
 
