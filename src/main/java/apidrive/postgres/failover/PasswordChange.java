@@ -28,6 +28,7 @@ final class PasswordChange {
     private static final int TIMEOUT_SECONDS = 3;
     /** The supervisor must never wait for a standby. If a failover loses the change, the next primary repeats it. */
     private static final String NO_WAIT = "SET LOCAL synchronous_commit = local";
+    /** Needs a transaction: its warning about a session that has just ended would count as that of a commit. */
     private static final String END_SESSIONS =
             "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ANY (?) AND backend_start <= ?";
 
@@ -48,8 +49,8 @@ final class PasswordChange {
         if (next.isPresent() || !known.equals(Optional.of(wanted))) {
             bringUpToDate(wanted, isPrimary);
         } else if (changedAt.isPresent() && System.nanoTime() - switchBeginNanos > SWITCH_TIME.toNanos()) {
-            superuser(wanted).rows(END_SESSIONS, row -> true, Passwords.REMOTE_ROLES.toArray(String[]::new),
-                    changedAt.get());
+            superuser(wanted).run(connection -> Sql.run(connection, END_SESSIONS,
+                    Passwords.REMOTE_ROLES.toArray(String[]::new), changedAt.get()));
             changedAt = Optional.empty();
             known = Optional.empty();  // one of those sessions may have changed the password of its role
             LOG.info("this node's server of the directory has new passwords, and has ended all older sessions");

@@ -40,8 +40,9 @@ import org.junit.jupiter.api.Test;
 
 /** The ledger and its limits. Ada and Bob have a quota of 1,000 bytes. */
 class LedgerTest extends RowsOnly {
+    /** Needs a transaction: its warning about a session that has just ended would count as that of a commit. */
     private static final String KILL = """
-            SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
+            SELECT pg_terminate_backend(pid) FROM pg_stat_activity
              WHERE datname = current_database() AND usename = 'test_runner' AND backend_xid IS NOT NULL""";
     private static final String RELEASED_BUT_USED = """
             SELECT pin FROM directory.pending_release
@@ -75,7 +76,7 @@ class LedgerTest extends RowsOnly {
                     database.assertExactLedger();
                 }
                 if (step % 10 == 0) {
-                    kills.addAndGet(superuser.first(KILL, row -> row.getInt(1)).orElseThrow());
+                    kills.addAndGet(superuser.inTransaction(same -> Sql.rows(same, KILL, row -> true)).size());
                 }
             }
         });
