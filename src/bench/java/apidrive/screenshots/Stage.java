@@ -85,7 +85,7 @@ final class Stage {
         return Files.createDirectories(folder.resolve("home"));
     }
 
-    /** Runs commands as Jonas, for whom apidrive, aws and rclone are set up. Returns each with its output. */
+    /** Runs commands with Jonas's settings for apidrive, aws and rclone. Returns each with its output. */
     String terminal(String... commands) throws IOException, InterruptedException {
         if (!environment.containsKey("AWS_ACCESS_KEY_ID")) {
             setUpPrograms();

@@ -1,5 +1,5 @@
 /**
- * The PostgreSQL servers of a node. {@code database} finds and opens its databases, whoever runs them, and
+ * The PostgreSQL servers of a node. {@code database} finds and opens its databases, embedded or external, and
  * {@code embedded} runs a server for a node that was given none.
  *
  * <p>When several full nodes share an embedded directory, {@code failover} keeps up to three servers of it, and

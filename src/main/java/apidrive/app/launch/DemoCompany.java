@@ -99,9 +99,9 @@ final class DemoCompany {
                 .text("AccessToken").orElseThrow());
     }
 
-    private static void share(DemoClient owner, String space, String path, Map<String, String> whom,
+    private static void share(DemoClient owner, String space, String path, Map<String, String> recipient,
             List<String> rights) throws IOException, InterruptedException {
-        owner.post("drive/shares", Document.of(whom).with("Space", space).with("Path", path)
+        owner.post("drive/shares", Document.of(recipient).with("Space", space).with("Path", path)
                 .with("Rights", rights).members());
     }
 }
