@@ -3,6 +3,7 @@
 import { el } from '../../shared/dom.js';
 import { button, copyField, doneButton, endField, endsAt, field, form, iconButton, openDialog,
   submit } from '../../shared/forms.js';
+import { helpLink } from '../../shared/help.js';
 import { send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
@@ -11,7 +12,6 @@ import { acceptedBuckets } from './accepted-buckets.js';
 import { describeLimit, limitFields, limitOf } from './limit.js';
 import { CREDENTIALS, confirmRevocation } from './revocation.js';
 
-const S3_GUIDE = new URL('../../docs/use/s3.html', import.meta.url).href;
 const KINDS = [
   {
     id: 'app-password',
@@ -113,7 +113,7 @@ async function create(kind, account, reload) {
         kind.user && copyField(kind.user, credential.User), copyField(kind.secret, credential.Secret, 'primary'),
         kind.id === 'access-key'
           && el('p', {}, 'Choose path-style addresses, and any region. ',
-            el('a', { href: S3_GUIDE, target: '_blank' }, 'How to set up S3 programs')), doneButton(dialog));
+            helpLink('docs/use/s3.html', 'How to set up S3 programs')), doneButton(dialog));
       await reload();
     }),
   );

@@ -3,6 +3,7 @@
 import { confirmWipe } from '../../shared/devices.js';
 import { el } from '../../shared/dom.js';
 import { button, copyField, doneButton, openDialog } from '../../shared/forms.js';
+import { helpUrl } from '../../shared/help.js';
 import { drive, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
@@ -12,7 +13,6 @@ import { date, sentence, timeOfDay } from '../../shared/format.js';
 import { CREDENTIALS, confirmRevocation } from './revocation.js';
 
 const ADDRESS = new URL('../..', import.meta.url).href.replace(/\/$/, '');
-const GUIDE = `${ADDRESS}/docs/use/sync.html`;
 const SCAN_CHECK = 1_500; // ms between two checks whether the phone has scanned the code
 const RECENT = 180_000; // ms; a running app asks twice a minute, and the server records that once a minute
 
@@ -56,7 +56,8 @@ function instructions(onScan) {
   return el('section', { class: 'part' },
     el('div', { class: 'head' },
       el('div', {}, el('h2', {}, 'Connect a device'),
-        el('p', {}, 'API Drive works with the free Nextcloud apps. ', el('a', { href: GUIDE }, 'Read the guide')))),
+        el('p', {}, 'API Drive works with the free Nextcloud apps. ',
+          el('a', { href: helpUrl('docs/use/sync.html') }, 'Read the guide')))),
     el('div', { class: 'pair' },
       card('screen', 'Computer', [
         'Install the Nextcloud app for Windows, macOS or Linux.',

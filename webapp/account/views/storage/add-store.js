@@ -5,6 +5,7 @@ import { copyWithFeedback } from '../../../shared/copy.js';
 import { el } from '../../../shared/dom.js';
 import { sentence } from '../../../shared/format.js';
 import { VERBATIM, button, doneButton, field, form, openDialog, submit } from '../../../shared/forms.js';
+import { helpLink } from '../../../shared/help.js';
 import { drive, send } from '../../../shared/http.js';
 import { icon, iconTile } from '../../../shared/icons.js';
 import { requireRecentSignIn } from '../../../shared/session.js';
@@ -97,8 +98,7 @@ function connect({ Url }, { Space, IsShared }) {
 
 /** The commands that add a computer, or why they would fail. */
 async function computer({ Space, IsShared }, back) {
-  const guide = el('p', {},
-    el('a', { href: `${ROOT}docs/administer/desktops.html`, target: '_blank' }, 'More about lending disk space'));
+  const guide = el('p', {}, helpLink('docs/administer/desktops.html', 'More about lending disk space'));
   const obstacle = await send('GET', drive('storage/members'))
     .then(({ IsPortOpen }) => !IsPortOpen && NO_PORT, (failure) => sentence(failure.message));
   if (obstacle) {

@@ -2,6 +2,7 @@
 
 import { browserName, confirmWipe } from '../../../shared/devices.js';
 import { button, confirmAction, doneButton, openDialog } from '../../../shared/forms.js';
+import { helpLink } from '../../../shared/help.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { ago } from '../../format.js';
@@ -33,8 +34,7 @@ export async function showClients({ Name, DisplayName }) {
     dialog.show(rows.length > 0
       ? el('ul', { class: 'invited clients' }, rows)
       : el('p', {}, 'No device, key or session uses this account.'),
-      el('p', {}, el('a', { href: '../docs/use/stolen-laptop.html', target: '_blank' }, 'If a laptop was stolen')),
-      doneButton(dialog));
+      el('p', {}, helpLink('docs/use/stolen-laptop.html', 'If a laptop was stolen')), doneButton(dialog));
   }
   draw(first);
 }

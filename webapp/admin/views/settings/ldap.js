@@ -2,6 +2,7 @@
 
 import { exactTime, sentence } from '../../../shared/format.js';
 import { VERBATIM, button, confirmAction, form, openDialog, submit } from '../../../shared/forms.js';
+import { helpLink } from '../../../shared/help.js';
 import * as api from '../../api.js';
 import { card, el, facts, intro } from '../../dom.js';
 import { count } from '../../format.js';
@@ -22,7 +23,7 @@ export const ldap = {
     view.replaceChildren(
       el('div', { class: 'sign-on' },
         intro('People sign in with the name and password that they have in your company’s LDAP or Active Directory.',
-          el('a', { href: '../docs/administer/ldap.html', target: '_blank' }, 'How to set it up')),
+          helpLink('docs/administer/ldap.html', 'How to set it up')),
         isOff
           && el('p', { class: 'notice bad' },
             'Signing in with LDAP is turned off. Check the settings, then save them to turn it on.'),

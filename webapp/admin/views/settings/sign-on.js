@@ -1,6 +1,7 @@
 // Single sign-on: OpenID Connect, and the people, groups and rules of both kinds of provider.
 
 import { field, form, option, submit } from '../../../shared/forms.js';
+import { helpLink } from '../../../shared/help.js';
 import * as api from '../../api.js';
 import { card, el, intro } from '../../dom.js';
 import { groupsCard } from './sign-on/groups.js';
@@ -20,8 +21,8 @@ export const signOn = {
     view.replaceChildren(
       el('div', { class: 'sign-on' },
         intro('People sign in with their account of the company. Their groups follow it.',
-          el('a', { href: '../docs/administer/single-sign-on.html', target: '_blank' },
-            'Steps for Keycloak and Entra ID')), providers.filter(({ IsOff }) => IsOff).map(offNotice),
+          helpLink('docs/administer/single-sign-on.html', 'Steps for Keycloak and Entra ID')),
+        providers.filter(({ IsOff }) => IsOff).map(offNotice),
         providers.map((provider) => waitingCard(provider, tools)), oidcCard(settings, tools),
         providers.flatMap((provider) => [groupsCard(provider, tools), linkedCard(provider, tools)]),
         providers.length > 0 && rulesCard(state, hasOidc, tools)),
