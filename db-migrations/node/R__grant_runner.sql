@@ -21,6 +21,8 @@ GRANT UPDATE (role, called_as, sequence, declared, started_at) ON apidrive.node 
 GRANT SELECT, INSERT, DELETE ON apidrive.admin_session TO "${runner}";
 GRANT EXECUTE ON FUNCTION apidrive.init_node_key(bytea, uuid) TO "${runner}";
 
+GRANT SELECT, INSERT, UPDATE ON apidrive.chunk_sum TO "${runner}";
+GRANT SELECT, INSERT, DELETE ON apidrive.chunk_change TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.heal, apidrive.block_list TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON apidrive.running_period, apidrive.scrub_cursor, apidrive.replication_status TO
       "${runner}";

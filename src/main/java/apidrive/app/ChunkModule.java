@@ -1,10 +1,12 @@
 package apidrive.app;
 
 import java.time.Duration;
+import java.util.Random;
 
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Lease;
 import apidrive.chunk.LeaseClock;
+import apidrive.chunk.postgres.ChunkSumJob;
 import apidrive.chunk.postgres.DeferredDeleteJob;
 import apidrive.chunk.postgres.DeferredDeletes;
 import apidrive.chunk.postgres.DiskSpaceJob;
@@ -75,6 +77,7 @@ final class ChunkModule implements AutoCloseable {
         jobs.start(new PartitionSweepJob(store, lease), clock);
         jobs.start(blocks, clock);
         jobs.start(new DeferredDeleteJob(new DeferredDeletes(database), disk));
+        jobs.start(new ChunkSumJob(database, new Random()));
         jobs.start(new DiskSpaceJob(disk));
         jobs.start(service.renewals(), clock);
     }

@@ -94,8 +94,8 @@ final class ReplicationModule implements AutoCloseable {
         this.locator = new ReplicaLocator(network, peers, replicaStore, calls);
         this.repairRequests = new RepairRequests(network, queue, clock);
         this.blocker = new ChunkBlocker(network, peers, localChunks.blocks(), release.blocks(), clock);
-        this.statusCollector = new ReplicationStatusCollector(network, new ChunkCounts(database, network.self()),
-                repair.sync(), settings.copies());
+        this.statusCollector = new ReplicationStatusCollector(network,
+                new ChunkCounts(database, local.inventory(), network.self()), repair.sync(), settings.copies());
         context.health().add(Topic.COPIES, () -> statusCollector.check(clock.instant()));
         this.copyReporter =
                 new CopyReporter(database, network, statusCollector, repair.sync(), membership.client(), clock);

@@ -22,13 +22,11 @@ public interface Inventory {
 
     /**
      * Returns summaries of chunks, grouped by their leading {@code bits}, and ordered by prefix, then by copies. Empty
-     * groups are left out.
+     * groups are left out. Beyond {@link Summary#FINE_BITS}, this reads the row of every chunk in {@code within}.
      *
-     * @param within  prefixes of equal length, no longer than {@code bits}
-     * @param settled chunks stored between this time and {@code now} are omitted. Chunks dated after {@code now} are
-     *                included: they were stored before the clock was set back
+     * @param within prefixes of equal length, no longer than {@code bits}
      */
-    List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now, Instant settled);
+    List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now);
 
     /**
      * Returns at most {@code limit} (up to {@link #MAX_LIST}) chunks whose ids have one of these prefixes and are

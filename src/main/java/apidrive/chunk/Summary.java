@@ -10,4 +10,6 @@ import apidrive.common.wire.IdPrefix;
  * @param sum   the XOR of PostgreSQL's {@code uuid_hash_extended(id, pins)} over these chunks
  */
 public record Summary(IdPrefix prefix, int copies, long count, long sum) {
+    /** The longest prefix, in bits, whose summaries a node can give without reading its chunks. */
+    public static final int FINE_BITS = 16;
 }

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 /** What every {@link Inventory} does; each implementation runs it on an empty store. */
 public abstract class InventoryContract {
     private static final Instant END = NOON.plus(MONTH.lifetime());
-    private static final Instant SETTLED = NOON.plusSeconds(1);
     private static final List<IdPrefix> ALL = List.of(IdPrefix.ALL);
     private static final ChunkId FIRST = new ChunkId(IdPrefix.ALL.first());
     private static final List<ChunkId> IDS = IntStream.range(0, 500).mapToObj(i -> chunk("chunk " + i).id())
@@ -78,7 +77,7 @@ public abstract class InventoryContract {
         assertThat(inventory.list(ALL, FIRST, 10, END.minusSeconds(1))).hasSize(10);
         assertThat(inventory.list(ALL, FIRST, 10, END)).isEmpty();
         assertThat(inventory.find(IDS, END)).isEmpty();
-        assertThat(inventory.summaries(ALL, 0, END, END)).isEmpty();
+        assertThat(inventory.summaries(ALL, 0, END)).isEmpty();
     }
 
     @Test
@@ -93,7 +92,7 @@ public abstract class InventoryContract {
     void summarizes_by_partition_and_wanted_copies() {
         putAll();
         put("two copies", 2);
-        List<Summary> sums = inventory.summaries(ALL, 4, NOON, SETTLED);
+        List<Summary> sums = inventory.summaries(ALL, 4, NOON);
 
         assertThat(sums).isSortedAccordingTo(Comparator.comparing(Summary::prefix).thenComparing(Summary::copies));
         assertThat(sums).filteredOn(sum -> sum.copies() == 2).extracting(Summary::prefix, Summary::count)
@@ -103,7 +102,7 @@ public abstract class InventoryContract {
                     .extracting(Summary::count)
                     .containsExactly(IDS.stream().filter(partition::contains).count());
         }
-        assertThat(inventory.summaries(ALL, 0, NOON, SETTLED)).filteredOn(sum -> sum.copies() == 3)
+        assertThat(inventory.summaries(ALL, 0, NOON)).filteredOn(sum -> sum.copies() == 3)
                 .extracting(Summary::sum).containsExactly(sums.stream().filter(sum -> sum.copies() == 3)
                         .mapToLong(Summary::sum).reduce(0, (one, other) -> one ^ other));
     }
@@ -112,10 +111,10 @@ public abstract class InventoryContract {
     void a_summary_is_independent_of_other_requested_partitions() {
         putAll();
         for (int bits : List.of(6, 8, 9, 16, 17, 24, 48)) {
-            List<Summary> all = inventory.summaries(ALL, bits, NOON, SETTLED);
+            List<Summary> all = inventory.summaries(ALL, bits, NOON);
             for (List<IdPrefix> some
                     : List.of(prefixes(6, 5), prefixes(6, 5, 6, 60), prefixes(6, LongStream.range(9, 50).toArray()))) {
-                assertThat(inventory.summaries(some, bits, NOON, SETTLED)).as("%s bits of %s", bits, some).isNotEmpty()
+                assertThat(inventory.summaries(some, bits, NOON)).as("%s bits of %s", bits, some).isNotEmpty()
                         .isEqualTo(all.stream()
                                 .filter(sum -> some.contains(new IdPrefix(6, sum.prefix().value() >> bits - 6)))
                                 .toList());
@@ -123,31 +122,20 @@ public abstract class InventoryContract {
             assertThat(all.stream().mapToLong(Summary::count).sum()).isEqualTo(500);
             all.forEach(sum -> assertThat(IDS).anyMatch(sum.prefix()::contains));
         }
-        assertThat(inventory.summaries(List.of(), 8, NOON, SETTLED)).isEmpty();
+        assertThat(inventory.summaries(List.of(), 8, NOON)).isEmpty();
     }
 
     @Test
     void adding_a_chunk_changes_a_summary_and_removing_restores_it() {
         putAll();
-        List<Summary> before = inventory.summaries(ALL, 4, NOON, SETTLED);
+        List<Summary> before = inventory.summaries(ALL, 4, NOON);
         put("one more", 3);
         IdPrefix partition = IdPrefix.of(chunk("one more").id(), 4);
 
-        assertThat(inventory.summaries(ALL, 4, NOON, SETTLED)).filteredOn(sum -> !before.contains(sum))
+        assertThat(inventory.summaries(ALL, 4, NOON)).filteredOn(sum -> !before.contains(sum))
                 .extracting(Summary::prefix).containsExactly(partition);
         release(List.of(chunk("one more").id()));
-        assertThat(inventory.summaries(ALL, 4, NOON, SETTLED)).isEqualTo(before);
-    }
-
-    @Test
-    void summaries_omit_chunks_that_were_just_stored() {
-        put("old", 3);
-        chunks.put(puts(chunk("young")), MONTH.from(SETTLED));
-
-        assertThat(inventory.summaries(ALL, 0, SETTLED, SETTLED)).extracting(Summary::count).containsExactly(1L);
-        assertThat(inventory.summaries(ALL, 0, SETTLED, SETTLED.plusSeconds(1))).extracting(Summary::count)
-                .containsExactly(2L);
-        assertThat(inventory.list(ALL, FIRST, 10, SETTLED)).hasSize(2);
+        assertThat(inventory.summaries(ALL, 4, NOON)).isEqualTo(before);
     }
 
     @Test

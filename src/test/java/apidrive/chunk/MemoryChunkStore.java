@@ -131,11 +131,10 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
     }
 
     @Override
-    public synchronized List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now, Instant settled) {
+    public synchronized List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now) {
         record Group(IdPrefix prefix, int copies) {
         }
         Map<Group, List<MemoryRow>> groups = alive(within, now)
-                .filter(row -> row.storedAt().isBefore(settled) || row.storedAt().isAfter(now))
                 .collect(Collectors.groupingBy(row -> new Group(IdPrefix.of(row.chunk().id(), bits), row.copies()),
                         () -> new TreeMap<>(Comparator.comparing(Group::prefix).thenComparing(Group::copies)),
                         Collectors.toList()));
@@ -256,7 +255,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
 
     /** Stores different bytes under an id, to simulate a collision. */
     public synchronized void overwrite(ChunkId id, StoredChunk other) {
-        chunks.put(id, new MemoryRow(other.chunk(), other.copies(), Instant.EPOCH, other.leasedUntil(), Set.of(),
+        chunks.put(id, new MemoryRow(other.chunk(), other.copies(), other.leasedUntil(), Set.of(),
                 Chunk.MAX_BYTES));
     }
 
@@ -292,7 +291,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
         }
         heals.add(put.hints().stream().map(node -> new HealQueue.Hint(id, node, Set.of())).toList(),
                 term.now().plus(Put.HINT_DELAY));
-        chunks.put(id, before == null ? MemoryRow.of(put, room, term.now()) : before.with(put));
+        chunks.put(id, before == null ? MemoryRow.of(put, room) : before.with(put));
         return PutResult.stored(chunks.get(id).leasedUntil());
     }
 }

@@ -8,9 +8,9 @@ import java.util.UUID;
 import apidrive.common.wire.Chunk;
 
 /** An immutable row of {@link MemoryChunkStore}. {@code room} is what the chunk takes of the capacity, in bytes. */
-record MemoryRow(Chunk chunk, int copies, Instant storedAt, Instant leasedUntil, Set<UUID> pins, long room) {
-    static MemoryRow of(Put put, long room, Instant now) {
-        return new MemoryRow(put.chunk(), put.copies(), now, put.leasedUntil(), Set.copyOf(put.pins()), room);
+record MemoryRow(Chunk chunk, int copies, Instant leasedUntil, Set<UUID> pins, long room) {
+    static MemoryRow of(Put put, long room) {
+        return new MemoryRow(put.chunk(), put.copies(), put.leasedUntil(), Set.copyOf(put.pins()), room);
     }
 
     static long room(Put put) {
@@ -36,20 +36,20 @@ record MemoryRow(Chunk chunk, int copies, Instant storedAt, Instant leasedUntil,
     }
 
     MemoryRow merged(int moreCopies, Instant until) {
-        return new MemoryRow(chunk, Math.max(copies, moreCopies), storedAt, until.isAfter(leasedUntil) ? until
+        return new MemoryRow(chunk, Math.max(copies, moreCopies), until.isAfter(leasedUntil) ? until
                 : leasedUntil, pins, room);
     }
 
     MemoryRow with(Set<UUID> more) {
         Set<UUID> all = new HashSet<>(pins);
         all.addAll(more);
-        return new MemoryRow(chunk, copies, storedAt, leasedUntil, all, room);
+        return new MemoryRow(chunk, copies, leasedUntil, all, room);
     }
 
     MemoryRow without(UUID pin) {
         Set<UUID> left = new HashSet<>(pins);
         left.remove(pin);
-        return new MemoryRow(chunk, copies, storedAt, leasedUntil, left, room);
+        return new MemoryRow(chunk, copies, leasedUntil, left, room);
     }
 
     /** Hashes the id and the pins (the finaliser of MurmurHash3, by Austin Appleby). */

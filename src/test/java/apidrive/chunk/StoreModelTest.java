@@ -161,11 +161,10 @@ class StoreModelTest {
                 .isEqualTo(model.list(within, after, limit, now));
         Set<ChunkId> some = someIds();
         assertThat(inventory.pins(some, FIRST.uuid(), ALL)).as(step).isEqualTo(model.pins(some, FIRST.uuid(), ALL));
-        Instant settled = now.minus(Duration.ofMinutes(random.nextInt(3_000)));
         int finer = bits + random.nextInt(12);
-        assertThat(inventory.summaries(within, finer, now, settled)).as(step)
+        assertThat(inventory.summaries(within, finer, now)).as(step)
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("sum")
-                .isEqualTo(model.summaries(within, finer, now, settled));
+                .isEqualTo(model.summaries(within, finer, now));
     }
 
     private Put put(Instant now) {

@@ -62,7 +62,7 @@ public final class Databases implements AutoCloseable {
         execute(EmbeddedDatabase.NAME, "ALTER SYSTEM SET shared_preload_libraries = 'pg_stat_statements'");
         server.close();
         server = EmbeddedDatabase.start(folder);
-        execute(EmbeddedDatabase.NAME, "CREATE EXTENSION pg_stat_statements",
+        execute(EmbeddedDatabase.NAME, "CREATE EXTENSION IF NOT EXISTS pg_stat_statements",
                 "ALTER SYSTEM SET pg_stat_statements.track_planning = on", "SELECT pg_reload_conf()");
         return this;
     }
@@ -91,6 +91,7 @@ public final class Databases implements AutoCloseable {
     /** Deletes all chunks of a node. */
     public void clear(String name) throws SQLException {
         execute(name, "TRUNCATE apidrive.chunk, apidrive.chunk_data, apidrive.pin, apidrive.deferred_delete",
+                "TRUNCATE apidrive.chunk_sum, apidrive.chunk_change",
                 "UPDATE apidrive.slot_shard SET room = 0, bytes = 0");
     }
 

@@ -70,8 +70,8 @@ public final class PostgresInventory implements Inventory {
     }
 
     @Override
-    public List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now, Instant settled) {
-        return new SummaryQuery(within, bits, now, settled).run(database);
+    public List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now) {
+        return new SummaryQuery(within, bits, now).run(database);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package apidrive.chunk.postgres;
 
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -7,8 +8,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import apidrive.chunk.IdRange;
 import apidrive.chunk.Summary;
@@ -17,37 +16,47 @@ import apidrive.common.sql.Sql;
 import apidrive.common.wire.IdPrefix;
 
 /**
- * Computes summaries of {@code chunk} in one statement. If they cover a small part of the table, it searches the
- * primary key. Otherwise a full scan is faster, because rows are not stored in id order: with 1,000,000 rows,
- * summarizing 640 of 1,024 partitions took 0.3 s instead of 1.4 s.
+ * Computes summaries in one statement, from the sums that {@link ChunkSumJob} keeps. So their cost does not depend on
+ * the number of chunks. Only summaries that are finer than those sums are computed from the rows of {@code chunk}.
  */
 final class SummaryQuery {
-    /** The fraction of the id space at which the query switches to a full scan: the measured break-even point. */
-    private static final double FULL_SCAN_FRACTION = 1 / 8.0;
     private static final Comparator<Summary> ORDER = Comparator.comparing(Summary::prefix)
             .thenComparing(Summary::copies);
 
-    /** Java sorts the result: with ORDER BY, PostgreSQL sorts all rows before grouping, which takes twice as long. */
-    private static final String SUM = """
-            SELECT %1$s AS part, copies, count(*), apidrive.bit_xor(uuid_hash_extended(id, pins))
-              FROM %2$s
-             WHERE (is_pinned OR leased_until > ?) AND stored_at NOT BETWEEN ? AND ? AND damaged_at IS NULL
+    /**
+     * No statement ends a lease, so the sums still contain expired chunks, which are subtracted here. They are in the
+     * expiry partitions that have begun, or were once pinned.
+     */
+    private static final String FROM_SUMS = """
+            SELECT prefix >> ?, copies, sum(chunks), apidrive.bit_xor(checksum)
+              FROM (SELECT prefix, copies, chunks, checksum
+                      FROM unnest(?, ?) AS range (first, last) JOIN apidrive.chunk_sum
+                        ON bits = ? AND prefix BETWEEN apidrive.id_prefix(first) AND apidrive.id_prefix(last)
+                     UNION ALL
+                    SELECT prefix, copies, chunks, checksum FROM apidrive.chunk_change
+                     UNION ALL
+                    SELECT apidrive.id_prefix(id), copies, -1, uuid_hash_extended(id, pins) FROM apidrive.chunk
+                     WHERE NOT is_pinned AND leased_until <= ? AND damaged_at IS NULL
+                       AND (expiry_partition = 0 OR expiry_partition = ANY (ARRAY(
+                            SELECT expiry_partition FROM apidrive.expiry_partition WHERE starts_at <= ?)))) AS parts
+             GROUP BY 1, 2
+            HAVING sum(chunks) > 0""";
+    private static final String FROM_ROWS = """
+            SELECT ('x' || left(replace(id::text, '-', ''), 12))::bit(48)::bigint >> ?, copies, count(*),
+                   apidrive.bit_xor(uuid_hash_extended(id, pins))
+              FROM unnest(?, ?) AS range (first, last) JOIN apidrive.chunk ON id BETWEEN range.first AND range.last
+             WHERE (is_pinned OR leased_until > ?) AND damaged_at IS NULL
              GROUP BY 1, 2""";
-    private static final String WHOLE_TABLE = "apidrive.chunk";
-    private static final String RANGES = """
-            unnest(?, ?) AS range (first, last) JOIN apidrive.chunk ON id BETWEEN range.first AND range.last""";
 
     private final Set<IdPrefix> within;
     private final int bits;
     private final Instant now;
-    private final Instant settled;
 
     /** Creates the query for {@link apidrive.chunk.Inventory#summaries}, which describes the parameters. */
-    SummaryQuery(Collection<IdPrefix> within, int bits, Instant now, Instant settled) {
+    SummaryQuery(Collection<IdPrefix> within, int bits, Instant now) {
         this.within = Set.copyOf(within);
         this.bits = bits;
         this.now = now;
-        this.settled = settled;
     }
 
     List<Summary> run(Database database) {
@@ -55,29 +64,24 @@ final class SummaryQuery {
             return List.of();
         }
         int length = within.iterator().next().bits();
-        boolean isFullScan = within.size() >= FULL_SCAN_FRACTION * (1L << length);
-        String sql = SUM.formatted(prefix(bits), isFullScan ? WHOLE_TABLE : RANGES);
-        List<Summary> summaries = database.autocommit(connection -> {
-            if (isFullScan) {
-                return Sql.rows(connection, sql, this::summary, now, settled, now);
-            }
-            List<IdRange> ranges = IdRange.of(within);
-            return Sql.rows(connection, sql, this::summary, IdRange.firsts(connection, ranges),
-                    IdRange.lasts(connection, ranges), now, settled, now);
-        });
-        return summaries.stream().filter(one -> within.contains(
-                new IdPrefix(length, one.prefix().value() >> bits - length))).sorted(ORDER).toList();
+        return database.inTransactionByIndex(this::read).stream()
+                .filter(one -> within.contains(new IdPrefix(length, one.prefix().value() >> bits - length)))
+                .sorted(ORDER).toList();
+    }
+
+    /** The result may also have incomplete summaries of other prefixes. */
+    private List<Summary> read(Connection connection) throws SQLException {
+        List<IdRange> ranges = IdRange.of(within);
+        if (bits > Summary.FINE_BITS) {
+            return Sql.rows(connection, FROM_ROWS, this::summary, IdPrefix.MAX_BITS - bits,
+                    IdRange.firsts(connection, ranges), IdRange.lasts(connection, ranges), now);
+        }
+        int keptBits = bits <= ChunkSumJob.COARSE_BITS ? ChunkSumJob.COARSE_BITS : Summary.FINE_BITS;
+        return Sql.rows(connection, FROM_SUMS, this::summary, Summary.FINE_BITS - bits,
+                IdRange.firsts(connection, ranges), IdRange.lasts(connection, ranges), keptBits, now, now);
     }
 
     private Summary summary(ResultSet row) throws SQLException {
         return new Summary(new IdPrefix(bits, row.getLong(1)), row.getInt(2), row.getLong(3), row.getLong(4));
-    }
-
-    /** Returns an SQL expression for the leading {@code bits} of an id, as a number. */
-    private static String prefix(int bits) {
-        int bytes = (bits + Byte.SIZE - 1) / Byte.SIZE;
-        String number = IntStream.range(0, bytes).mapToObj(i -> "(get_byte(uuid_send(id), " + i + ")::bigint << "
-                + Byte.SIZE * (bytes - 1 - i) + ")").collect(Collectors.joining(" | ", "(", ")"));
-        return bytes == 0 ? "0::bigint" : number + " >> " + (Byte.SIZE * bytes - bits);
     }
 }

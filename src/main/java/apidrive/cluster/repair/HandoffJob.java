@@ -135,7 +135,7 @@ public final class HandoffJob implements Job {
         unconfirmed = 0;
         after = ChunkId.LOWEST;
         Set<IdPrefix> partitions = new TreeSet<>();
-        for (Summary summary : inventory.summaries(List.of(IdPrefix.ALL), placement.bits(), now, now)) {
+        for (Summary summary : inventory.summaries(List.of(IdPrefix.ALL), placement.bits(), now)) {
             int rank = placement.rank(summary.prefix(), network.self());
             if (rank < 0 || rank >= summary.copies()) {
                 partitions.add(summary.prefix());

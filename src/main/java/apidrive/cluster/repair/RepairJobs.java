@@ -28,7 +28,7 @@ public final class RepairJobs {
     private Instant countedAt;
 
     /**
-     * {@code bytesPerSecond} is the combined rate limit of heal and scrub while client latency is normal.
+     * {@code bytesPerSecond} is the highest combined rate of heal and scrub.
      * {@code latencyMillis} returns the current client latency, or NaN if there are no clients.
      */
     public RepairJobs(ClusterView network, ReplicaStores peers, LocalChunks local, HealQueue queue, Lease lease,
@@ -46,7 +46,7 @@ public final class RepairJobs {
         return List.of(sync, heal, handoff, scrub);
     }
 
-    /** Returns the size of the heal queue, cached for a few seconds because counting scans the whole queue. */
+    /** Returns the size of the heal queue, cached for a few seconds because several metrics and pages ask for it. */
     public synchronized HealQueue.Backlog backlog(Instant now) {
         if (backlog == null || now.isBefore(countedAt) || !now.isBefore(countedAt.plus(BACKLOG_TTL))) {
             backlog = queue.backlog(now);

@@ -30,12 +30,13 @@ import apidrive.common.placement.Placement;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
+import com.google.common.collect.Comparators;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when the chunks of this node are compared with those of each peer; {@link SyncRound} compares them. Every
- * node does this, so differences are repaired on both sides. Each step handles one peer.
+ * Decides when the chunks of this node are compared with those of each peer; {@link PeerSync} compares them. Every
+ * node does this, so differences are repaired on both sides. A step handles one peer, or a part of its ids.
  */
 public final class SyncJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(SyncJob.class);
@@ -45,7 +46,10 @@ public final class SyncJob implements Job {
     public static final Duration SECOND_ROUND_DELAY = LocalReplicaStore.SETTLE_TIME.plusSeconds(5);
     static final Duration RETRY_DELAY = Duration.ofSeconds(15);  // after a comparison has failed
     private static final Duration IDLE = Duration.ofSeconds(1);
-    /** Summaries do not cover leases, so ids are compared at least this often even if the summaries match. */
+    /** Each id that a round has compared delays the next regular round, because it may be a read from disk. */
+    private static final Duration PAUSE_PER_ID = Duration.ofMillis(1);
+    private static final Duration MAX_PAUSE = Duration.ofHours(1);
+    /** Summaries do not cover leases, so all ids are compared in the rounds that fit into this time without pauses. */
     private static final Duration LEASE_SYNC_INTERVAL = Duration.ofDays(2);
 
     private final ClusterView network;
@@ -62,7 +66,8 @@ public final class SyncJob implements Job {
     private volatile Placement settled;  // the placement used by the last completed round
     private volatile Placement confirmed;  // the same, from the second round on
     private boolean isEarlyRound;
-    private SyncRound current;
+    private PeerSync current;  // with the first of the remaining peers; null until it has begun
+    private long listedIds;  // in this round
     private Instant due = Instant.MIN;
     private long round;
     private long leaseSyncRounds = 1;
@@ -160,8 +165,14 @@ public final class SyncJob implements Job {
 
     private void compareAndRecord(NodeId peer, Instant now) {
         try {
-            Set<IdPrefix> different = current.compare(peers.replicaStore(peer), peer, now);
-            record(peer, new Comparison(now, Set.copyOf(different), Optional.empty()));
+            if (current == null) {
+                current = new PeerSync(network, placement, local, queue, lease, peer, peers.replicaStore(peer));
+                current.begin(this::isLeaseSyncDue, now);
+            }
+            if (current.advance(now)) {
+                listedIds += current.listedIds();
+                record(peer, new Comparison(now, current.different(), Optional.empty()));
+            }
         } catch (ProblemException e) {
             LOG.info("sync failed peer={} cause={}", peer, e.detail());
             record(peer, new Comparison(now, Set.of(), Optional.of(e.detail())));
@@ -171,8 +182,11 @@ public final class SyncJob implements Job {
         }
     }
 
+    /** Ends the comparison with this peer. */
     private synchronized void record(NodeId peer, Comparison comparison) {
         comparisons.put(peer, comparison);
+        remainingPeers.remove();
+        current = null;
     }
 
     /** Returns the peer to compare with now; empty if none is due. */
@@ -186,14 +200,14 @@ public final class SyncJob implements Job {
             } else {
                 reachable.stream().filter(peer -> needsRetry(peer, now)).forEach(remainingPeers::add);
             }
-            current = new SyncRound(network, placement, local, queue, lease, this::isLeaseSyncDue);
         }
-        return Optional.ofNullable(remainingPeers.poll());
+        return Optional.ofNullable(remainingPeers.peek());
     }
 
     private boolean isDue(Instant now) {
         boolean isClockSetBack = due.isAfter(now.plus(interval()));
-        return !now.isBefore(due) || isClockSetBack;
+        Duration pause = Comparators.min(PAUSE_PER_ID.multipliedBy(listedIds), MAX_PAUSE);
+        return !now.isBefore(isEarlyRound ? due : due.plus(pause)) || isClockSetBack;
     }
 
     private Duration interval() {
@@ -204,6 +218,7 @@ public final class SyncJob implements Job {
         boolean isChanged = placement != network.placement();
         isEarlyRound = isChanged || isEarlyRound && !isDue(now);  // a requested round does not replace the second
         isRequested = false;
+        listedIds = 0;
         placement = network.placement();
         Collections.shuffle(order, random);
         comparisons.keySet().retainAll(order);

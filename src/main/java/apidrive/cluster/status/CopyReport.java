@@ -12,7 +12,7 @@ import apidrive.common.wire.NodeId;
  * The pins of one node that have a chunk which is damaged, lacks copies, or has only one.
  *
  * @param pins       at most {@link #MAX_PINS}
- * @param isComplete false if there are more
+ * @param isComplete false if there are more, or if the node had no time to look at all chunks
  * @param isAlone    whether the network has only this node; then single copies are not listed
  */
 public record CopyReport(Map<UUID, Weakness> pins, boolean isComplete, boolean isAlone) {

@@ -26,26 +26,27 @@ import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
 
 /**
- * Makes this node's {@link CopyReport}, and asks peers for theirs. It reads all pins only while the last count found
- * a chunk that lacks copies or has only one; otherwise it reads the heal queue. Thread-safe.
+ * Makes this node's {@link CopyReport}, and asks peers for theirs. It reads the pins of all chunks only while the last
+ * count found a chunk that lacks copies or has only one; otherwise those of the damaged and the queued chunks. A
+ * report that takes too long ends early, and says that it is incomplete. Thread-safe.
  */
 public final class CopyReporter {
     private static final String PATH = "/api/peer/copy-report";
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);  // longer than the statement timeout
-    private static final int PAGE = 1_000;
+    private static final Duration MAX_READING = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);  // a report may wait for another
+    private static final int FETCH_SIZE = 1_000;  // a chunk can have any number of pins
     /** Hints are ignored for their first few seconds: right after a write, the last copy is still in flight. */
     private static final String PINS = """
-            WITH needed AS (
-                SELECT chunk AS id, array_agg(node) AS nodes,
-                       coalesce(array_agg(source) FILTER (WHERE source IS NOT NULL), '{}') AS sources
-                  FROM apidrive.heal LEFT JOIN LATERAL unnest(sources) AS source ON true
-                 WHERE node = ? OR created_at <= ?
-                 GROUP BY chunk)
             SELECT DISTINCT pin, %s, coalesce(nodes, '{}'), coalesce(sources, '{}'), copies, damaged_at IS NOT NULL
-              FROM apidrive.chunk JOIN apidrive.pin ON pin.chunk = chunk.id LEFT JOIN needed USING (id)
-             WHERE %s""";
-    private static final String SUSPECTS = "nodes IS NOT NULL";
-    private static final String DAMAGED = "damaged_at IS NOT NULL";
+              FROM (SELECT DISTINCT id FROM (%s) AS chunks WHERE id > ? AND id <= ?) AS page
+             CROSS JOIN LATERAL (
+                SELECT pin, copies, damaged_at FROM apidrive.chunk JOIN apidrive.pin ON pin.chunk = chunk.id
+                 WHERE chunk.id = page.id OFFSET 0) AS pinned
+             CROSS JOIN LATERAL (
+                SELECT array_agg(node) AS nodes, array_agg(source) FILTER (WHERE source IS NOT NULL) AS sources
+                  FROM apidrive.heal LEFT JOIN LATERAL unnest(sources) AS source ON true
+                 WHERE heal.chunk = page.id AND (node = ? OR created_at <= ?)) AS needed
+             WHERE ? OR nodes IS NOT NULL OR damaged_at IS NOT NULL""";
 
     private final Database database;
     private final MemberClusterView network;
@@ -79,23 +80,41 @@ public final class CopyReporter {
     private synchronized CopyReport own() {
         boolean isAlone = network.size() <= 1;
         boolean isRepairing = counts.lacking(runningTime.instant()).chunks() > 0;
-        String filter = isAlone ? DAMAGED : isRepairing || counts.hasSoleCopies() ? "true" : SUSPECTS;
-        Placement placement = network.placement();
+        List<IdPages> suspects = isAlone ? List.of(IdPages.DAMAGED)
+                : List.of(IdPages.DAMAGED, isRepairing || counts.hasSoleCopies() ? IdPages.STORED : IdPages.QUEUED);
         Map<NodeId, SyncJob.Comparison> comparisons = isRepairing ? sync.comparisons() : Map.of();
-        return database.inTransaction(connection -> {
-            Map<UUID, Weakness> pins = new HashMap<>();
-            boolean isComplete = true;
-            try (PreparedStatement statement =
-                    connection.prepareStatement(PINS.formatted(ChunkCounts.partition(placement.bits()), filter))) {
-                statement.setFetchSize(PAGE);
-                Sql.bind(statement, network.self().uuid(), runningTime.instant().minus(LocalReplicaStore.SETTLE_TIME));
+        long begin = System.nanoTime();
+        Map<UUID, Weakness> pins = new HashMap<>();
+        boolean isComplete = true;
+        for (IdPages chunks : suspects) {
+            for (IdPages.Page page : chunks.in(database)) {
+                if (System.nanoTime() - begin > MAX_READING.toNanos()) {
+                    return new CopyReport(pins, false, isAlone);
+                }
+                isComplete &= read(chunks, page, comparisons, pins);
+            }
+        }
+        return new CopyReport(pins, isComplete, isAlone);
+    }
+
+    /** Adds the weak pins of one page to {@code pins}; returns false if there was no room for one. */
+    private boolean read(IdPages chunks, IdPages.Page page, Map<NodeId, SyncJob.Comparison> comparisons,
+            Map<UUID, Weakness> pins) {
+        Placement placement = network.placement();
+        String query = PINS.formatted(ChunkCounts.partition(placement.bits()), chunks.query());
+        return database.inTransactionByIndex(connection -> {
+            boolean hasRoom = true;
+            try (PreparedStatement statement = connection.prepareStatement(query)) {
+                statement.setFetchSize(FETCH_SIZE);
+                Sql.bind(statement, page.after(), page.last(), network.self().uuid(),
+                        runningTime.instant().minus(LocalReplicaStore.SETTLE_TIME), chunks == IdPages.STORED);
                 try (ResultSet rows = statement.executeQuery()) {
                     while (rows.next()) {
-                        isComplete &= add(pins, rows.getObject(1, UUID.class), weakness(rows, placement, comparisons));
+                        hasRoom &= add(pins, rows.getObject(1, UUID.class), weakness(rows, placement, comparisons));
                     }
                 }
             }
-            return new CopyReport(pins, isComplete, isAlone);
+            return hasRoom;
         });
     }
 

@@ -24,6 +24,7 @@ final class ReplicationCounts implements Consumer<ChunkCounts.Group> {
     private final Map<NodeId, Long> soleCopies = new HashMap<>();
     private final long[] localChunks;
     private double lacking;
+    private long queued;
 
     /** {@code defaultCopies} is the copy count assumed for chunks that this node does not have. */
     ReplicationCounts(ClusterView network, Placement placement, int defaultCopies) {
@@ -41,6 +42,7 @@ final class ReplicationCounts implements Consumer<ChunkCounts.Group> {
             soleCopies.merge(present.iterator().next(), group.chunks(), Long::sum);
         }
         lacking += group.chunks() * share(group, present.size());
+        queued += group.nodes().isEmpty() ? 0 : group.chunks();
         if (group.copies().isPresent()) {
             localChunks[(int) group.partition().value()] += group.chunks();
         }
@@ -62,6 +64,11 @@ final class ReplicationCounts implements Consumer<ChunkCounts.Group> {
      */
     double lacking() {
         return lacking;
+    }
+
+    /** Returns the number of chunks that have a hint in the heal queue. */
+    long queued() {
+        return queued;
     }
 
     /** Returns the number of chunks of this partition on this node. */

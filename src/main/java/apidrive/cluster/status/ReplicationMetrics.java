@@ -57,7 +57,7 @@ public final class ReplicationMetrics {
                         : Duration.between(self.newest.at(), clock.instant()).toMillis() / MILLIS)
                 .baseUnit("seconds")
                 .description("Age of the metrics on copies, risk, partitions and compared servers. "
-                        + "They are counted every 10 seconds, plus 30 seconds for each million chunks")
+                        + "They are counted every 10 seconds, plus 30 seconds for each million queued chunks")
                 .register(metrics);
     }
 

@@ -24,7 +24,7 @@ public final class ReplicationStatusCollector {
     private static final double UNKNOWN_SHARE = 1e-6;
     private static final Duration INTERVAL = Duration.ofSeconds(10);
     private static final Duration WHILE_COMPARING = Duration.ofSeconds(3);
-    private static final Duration PAUSE_PER_CHUNK = Duration.ofNanos(30_000);  // about 10 times the time to count one
+    private static final Duration PAUSE_PER_QUEUED = Duration.ofNanos(30_000);  // 5 times the time to count a chunk
 
     /** The servers for which a count holds. */
     private record Servers(Placement placement, Collection<NodeId> reachable) {
@@ -39,6 +39,7 @@ public final class ReplicationStatusCollector {
     private volatile Optional<Servers> counted = Optional.empty();  // empty unless all comparisons preceded the count
     private volatile ReplicationStatus last;
     private volatile double share;
+    private volatile long queued;  // chunks in the heal queue at the last count
     private Placement current;
     private Instant placementChangedAt;
     private Optional<Instant> lastMissingAt = Optional.empty();
@@ -80,9 +81,14 @@ public final class ReplicationStatusCollector {
         }
     }
 
+    /** Counts like {@link #collect} if that is quick; while the heal queue is long, returns the last count. */
+    public ReplicationStatus current(Instant now) {
+        return last != null && chunkCounts.hasLongQueue() ? last : collect(now);
+    }
+
     /** Returns the pause after the last {@link #collect}. */
     Duration interval() {
-        return (counted.isPresent() ? INTERVAL : WHILE_COMPARING).plus(PAUSE_PER_CHUNK.multipliedBy(last.chunks()));
+        return (counted.isPresent() ? INTERVAL : WHILE_COMPARING).plus(PAUSE_PER_QUEUED.multipliedBy(queued));
     }
 
     /** Returns this node's share of the under-replicated chunks at the last count; 0 before the first. */
@@ -165,8 +171,9 @@ public final class ReplicationStatusCollector {
 
     private ReplicationStatus count(Instant now) {
         Placement placement = network.placement();
-        ReplicationCounts counts = chunkCounts.scan(placement.bits(), now,
-                () -> new ReplicationCounts(network, placement, copies));
+        ReplicationCounts counts = new ReplicationCounts(network, placement, copies);
+        chunkCounts.scan(placement.bits(), now, counts);
+        queued = counts.queued();
         Map<NodeId, SyncJob.Comparison> comparisons = sync.comparisons();
         return new ReplicationStatus(now, counts.copies(), counts.soleCopies(),
                 partitions(new CompleteReplicas(network, comparisons, copies), placement.bits(), counts),

@@ -57,6 +57,7 @@ public final class ReleaseRecorder {
                 storeAndBackUp(new SampleDrive(node, release, false));
             }
             database.execute("TRUNCATE apidrive.directory_dump CASCADE");  // large, and the backup has one
+            database.execute("TRUNCATE apidrive.chunk_sum, apidrive.chunk_change");  // loading the chunks makes them
             for (Schema schema : Schema.values()) {
                 saveRows(new Database(database.superuser()), schema);
             }

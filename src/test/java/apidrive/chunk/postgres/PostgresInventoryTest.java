@@ -49,7 +49,7 @@ class PostgresInventoryTest extends InventoryContract {
     void a_sum_is_the_xor_of_postgres_uuid_hashes() {
         store.put(puts(chunk("a"), chunk("b")), MONTH.from(NOON));
 
-        assertThat(inventory().summaries(List.of(IdPrefix.ALL), 0, NOON, NOON.plusSeconds(1)))
+        assertThat(inventory().summaries(List.of(IdPrefix.ALL), 0, NOON))
                 .extracting(Summary::sum)
                 .containsExactly(database.number("SELECT uuid_hash_extended('" + chunk("a").id()
                         + "', 0) # uuid_hash_extended('" + chunk("b").id() + "', 0)"));
@@ -84,7 +84,7 @@ class PostgresInventoryTest extends InventoryContract {
 
         assertThat(inventory().list(all, new ChunkId(new UUID(0, 0)), 10, NOON)).containsExactly(sound);
         assertThat(inventory().find(List.of(chunk("hurt").id(), sound.id()), NOON)).containsExactly(sound);
-        assertThat(inventory().summaries(all, 0, NOON, NOON.plusSeconds(1))).extracting(Summary::count)
+        assertThat(inventory().summaries(all, 0, NOON)).extracting(Summary::count)
                 .containsExactly(1L);
         assertThat(inventory()
                 .release(List.of(new InventoryEntry(chunk("hurt").id(), 3, sound.leasedUntil())))).isEqualTo(1);

@@ -9,18 +9,23 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.LongStream;
 
 import apidrive.chunk.ChunkService;
+import apidrive.chunk.InventoryEntry;
 import apidrive.chunk.Lease;
 import apidrive.chunk.MemoryBlockList;
 import apidrive.chunk.MemoryChunkStore;
 import apidrive.chunk.Put;
 import apidrive.cluster.replication.MemoryHealQueue;
 import apidrive.cluster.replication.SmallNetwork;
+import apidrive.cluster.replication.replica.LeaseInfo;
 import apidrive.cluster.replication.replica.ReplicaStore;
 import apidrive.common.health.Result;
 import apidrive.common.problem.Problem;
 import apidrive.common.wire.Chunk;
+import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -38,6 +43,8 @@ class SyncJobTest {
             new ChunkService.Limits(1, 10, Duration.ofSeconds(5), 1, 1, 10, 1_000_000), new SimpleMeterRegistry());
     private final Set<NodeId> listed = new TreeSet<>();
     private final Set<String> failingCalls = new TreeSet<>();
+    private long idsOfFirstPeer;
+    private long idsSent;
 
     @AfterEach
     void close() {
@@ -102,6 +109,27 @@ class SyncJobTest {
         assertThat(listed).containsExactlyInAnyOrderElementsOf(network.ranking());
     }
 
+    @Test
+    void compares_many_ids_in_several_steps_and_then_pauses() {
+        failingCalls.add("summaries");
+        idsOfFirstPeer = 50 * ReplicaStore.MAX_IDS;
+        SyncJob sync = new SyncJob(network, this::replicaStore, service, new MemoryHealQueue(), MONTH, new Random(1));
+        runRound(sync, NOON);
+        assertThat(sync.isCurrent()).isFalse();
+        runRound(sync, NOON);
+        assertThat(sync.isCurrent()).isTrue();
+        assertThat(idsSent).isEqualTo(idsOfFirstPeer);
+        Instant second = NOON.plus(SyncJob.SECOND_ROUND_DELAY);
+        runRound(sync, second);
+        runRound(sync, second);
+        listed.clear();
+
+        runRound(sync, second.plus(Duration.ofMinutes(13)));
+        assertThat(listed).isEmpty();
+        runRound(sync, second.plus(Duration.ofMinutes(14)));
+        assertThat(listed).isNotEmpty();
+    }
+
     private void runRound(SyncJob sync, Instant now) {
         for (int step = 0; step <= network.size; step++) {
             sync.step(now);
@@ -116,6 +144,14 @@ class SyncJobTest {
         }
     }
 
+    private List<LeaseInfo> idsAfter(ChunkId after) {
+        List<LeaseInfo> page = LongStream.rangeClosed(after.uuid().getLeastSignificantBits() + 1, idsOfFirstPeer)
+                .limit(ReplicaStore.MAX_IDS).mapToObj(number -> LeaseInfo.of(
+                        new InventoryEntry(new ChunkId(new UUID(0, number)), 3, NOON.plusSeconds(1)), NOON)).toList();
+        idsSent += page.size();
+        return page;
+    }
+
     private ReplicaStore replicaStore(NodeId node) {
         return (ReplicaStore) Proxy.newProxyInstance(ReplicaStore.class.getClassLoader(),
                 new Class<?>[] {ReplicaStore.class}, (proxy, method, arguments) -> {
@@ -124,10 +160,10 @@ class SyncJobTest {
             }
             switch (method.getName()) {
                 case "summaries":
-                    return store.summaries(List.of(IdPrefix.ALL), (int) arguments[1], NOON, NOON.plusSeconds(1));
+                    return store.summaries(List.of(IdPrefix.ALL), (int) arguments[1], NOON);
                 case "list":
                     listed.add(node);
-                    return List.of();
+                    return node.equals(network.ranking().get(0)) ? idsAfter((ChunkId) arguments[1]) : List.of();
                 case "blocks":
                     return List.of();
                 default:

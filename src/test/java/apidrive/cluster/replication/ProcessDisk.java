@@ -115,9 +115,9 @@ final class ProcessDisk implements LocalChunks {
 
     private final class Listing implements Inventory {
         @Override
-        public List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now, Instant settled) {
+        public List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now) {
             process.requireRunning();
-            return disk.summaries(within, bits, now, settled);
+            return disk.summaries(within, bits, now);
         }
 
         @Override

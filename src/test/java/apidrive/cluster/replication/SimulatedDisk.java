@@ -101,13 +101,13 @@ final class SimulatedDisk implements ScrubJob.Cursor {
     }
 
     /** Summarizes the chunks that are not damaged. */
-    List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now, Instant settled) {
+    List<Summary> summaries(Collection<IdPrefix> within, int bits, Instant now) {
         if (damaged.isEmpty()) {
-            return chunks.summaries(within, bits, now, settled);
+            return chunks.summaries(within, bits, now);
         }
         MemoryChunkStore sound = chunks.copy(heals);
         sound.release(sound.find(damaged, now));
-        return sound.summaries(within, bits, now, settled);
+        return sound.summaries(within, bits, now);
     }
 
     /** Whether the disk has an intact copy of the chunk with this pin. */

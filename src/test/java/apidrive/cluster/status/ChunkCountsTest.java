@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
 
+import apidrive.chunk.postgres.PostgresInventory;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.IdPrefix;
 import apidrive.common.wire.NodeId;
@@ -25,21 +25,12 @@ class ChunkCountsTest {
     private static final NodeId PORTO = new NodeId(new UUID(7, 2));
     private static final NodeId ROME = new NodeId(new UUID(7, 3));
 
-    /** Collects groups in the order of their arrival. */
-    private static final class GroupCollector implements Consumer<ChunkCounts.Group> {
-        private final List<ChunkCounts.Group> groups = new ArrayList<>();
-
-        @Override
-        public void accept(ChunkCounts.Group group) {
-            groups.add(group);
-        }
-    }
-
     private TestDatabase database;
 
     @BeforeEach
     void start() {
         database = TestDatabase.migrated();
+        database.execute("SELECT apidrive.create_expiry_partition('2026-03-01Z', '2026-03-03Z')");
     }
 
     @AfterEach
@@ -96,7 +87,7 @@ class ChunkCountsTest {
     }
 
     @Test
-    void counts_more_chunks_than_one_fetch_returns() {
+    void counts_partitions_that_are_finer_than_the_sums() {
         database.execute(
                 "INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest, copies) "
                 + "SELECT (lpad(to_hex(i), 5, '0') || repeat('0', 27))::uuid, "
@@ -108,8 +99,30 @@ class ChunkCountsTest {
         assertThat(count(4)).containsExactly(group(0, Set.of(), Set.of(), 3, 3_500));
     }
 
+    @Test
+    void counts_each_chunk_of_a_long_queue_once() {
+        int chunks = 2 * IdPages.ROWS + 1;
+        insertHint("a1", OSLO, "{}");
+        assertThat(counts().hasLongQueue()).isFalse();
+        database.execute("""
+                INSERT INTO apidrive.heal (chunk, node, created_at, due_at)
+                SELECT md5(i::text)::uuid, node, '2026-03-01Z', '2026-03-01Z'
+                  FROM generate_series(2, %d) AS i, unnest('{%s,%s,%s}'::uuid[]) AS node"""
+                .formatted(chunks, OSLO, PORTO, ROME));
+
+        assertThat(count(4).stream().mapToLong(ChunkCounts.Group::chunks).sum()).isEqualTo(chunks);
+        assertThat(counts().hasLongQueue()).isTrue();
+    }
+
     private List<ChunkCounts.Group> count(int bits) {
-        return new ChunkCounts(new Database(database.runner()), SELF).scan(bits, NOON, GroupCollector::new).groups;
+        List<ChunkCounts.Group> groups = new ArrayList<>();
+        counts().scan(bits, NOON, groups::add);
+        return groups;
+    }
+
+    private ChunkCounts counts() {
+        Database runner = new Database(database.runner());
+        return new ChunkCounts(runner, new PostgresInventory(runner), SELF);
     }
 
     private static ChunkCounts.Group group(int part, Set<NodeId> nodes, Set<NodeId> sources, Integer copies,

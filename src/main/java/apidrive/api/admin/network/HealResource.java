@@ -62,7 +62,7 @@ public final class HealResource {
     @GET
     @Path("risk")
     public Document risk() {
-        ReplicationStatus status = statusCollector.collect(clock.instant());
+        ReplicationStatus status = statusCollector.current(clock.instant());
         return new Document().with("Away", status.unavailable())
                 .with("Servers", status.soleCopies().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())

@@ -1,5 +1,7 @@
 package apidrive.api.admin.network;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +17,9 @@ public final class HealTable {
     private static final String PAGE = """
             SELECT chunk, node, copies_known, attempts, created_at, due_at, last_error
               FROM apidrive_view.heal_queue
-             WHERE (chunk, node) > (?, ?) AND (last_error IS NOT NULL OR NOT ?)
+             WHERE (chunk, node) > (?, ?) AND %s
              ORDER BY chunk, node LIMIT ?""";
+
     /**
      * A missing copy.
      *
@@ -40,8 +43,13 @@ public final class HealTable {
      * only rows with an error.
      */
     public List<Row> page(ChunkId afterChunk, NodeId afterNode, boolean failing, int limit) {
-        return database.rows(PAGE, row -> new Row(new ChunkId(row.getObject(1, UUID.class)), new NodeId(row.getObject(
-                2, UUID.class)), row.getInt(3), row.getInt(4), Instants.instant(row, 5), Instants.instant(row, 6),
-                Optional.ofNullable(row.getString(7))), afterChunk.uuid(), afterNode.uuid(), failing, limit);
+        return database.rows(PAGE.formatted(failing ? "last_error IS NOT NULL" : "true"), HealTable::row,
+                afterChunk.uuid(), afterNode.uuid(), limit);
+    }
+
+    private static Row row(ResultSet row) throws SQLException {
+        return new Row(new ChunkId(row.getObject(1, UUID.class)), new NodeId(row.getObject(2, UUID.class)),
+                row.getInt(3), row.getInt(4), Instants.instant(row, 5), Instants.instant(row, 6),
+                Optional.ofNullable(row.getString(7)));
     }
 }

@@ -141,7 +141,7 @@ public final class RepairResource {
         Instant now = clock.instant();
         Placement placement = network.placement();
         Map<IdPrefix, Long> localChunks = new HashMap<>();
-        for (Summary summary : inventory.summaries(List.of(IdPrefix.ALL), placement.bits(), now, now)) {
+        for (Summary summary : inventory.summaries(List.of(IdPrefix.ALL), placement.bits(), now)) {
             localChunks.merge(summary.prefix(), summary.count(), Long::sum);
         }
         CompleteReplicas known = new CompleteReplicas(network, repair.sync().comparisons(), copies);

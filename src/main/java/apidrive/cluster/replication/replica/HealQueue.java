@@ -18,6 +18,8 @@ public interface HealQueue {
     int MAX_SOURCES = 8;
     /** Longest error that is stored, in characters. */
     int MAX_ERROR = 200;
+    /** The number of hints up to which a {@link Backlog} is exact. */
+    int MAX_COUNTED = 5_000;
 
     /**
      * A copy that is missing on {@code node}. If that is the local node, heal fetches the chunk; otherwise it sends
@@ -33,7 +35,7 @@ public interface HealQueue {
     }
 
     /**
-     * The size of the queue.
+     * The size of the queue. Beyond {@link #MAX_COUNTED} hints, all values are estimated from that many.
      *
      * @param chunks  number of chunks that lack copies
      * @param hints   number of missing copies

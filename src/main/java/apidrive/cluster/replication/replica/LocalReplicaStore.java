@@ -34,7 +34,7 @@ import com.google.common.collect.Iterables;
 
 /** Serves the chunks of this node to its peers. Times are sent as durations, because clocks differ. */
 public final class LocalReplicaStore implements ReplicaStore {
-    /** Summaries omit chunks younger than this, because their other copies may still be in flight. */
+    /** For this time after a write, its other copies may still be in flight. */
     public static final Duration SETTLE_TIME = Duration.ofSeconds(10);
 
     private final LocalChunks local;
@@ -130,8 +130,7 @@ public final class LocalReplicaStore implements ReplicaStore {
 
     @Override
     public List<Summary> summaries(Collection<IdPrefix> within, int bits) {
-        Instant now = clock.instant();
-        return local.inventory().summaries(within, bits, now, now.minus(SETTLE_TIME));
+        return local.inventory().summaries(within, bits, clock.instant());
     }
 
     @Override

@@ -55,11 +55,15 @@ public final class PostgresHealQueue implements HealQueue {
     private static final String DELETE = "DELETE FROM apidrive.heal WHERE ctid = ANY (?)";
     private static final String RETRY_LATER =
             "UPDATE apidrive.heal SET last_error = ?, due_at = ? WHERE ctid = ANY (?)";
-    private static final String EXPEDITE = "UPDATE apidrive.heal SET due_at = ? WHERE due_at > ?";
+    /** Names every number of sources, so that the index can be used. */
+    private static final String EXPEDITE = """
+            UPDATE apidrive.heal SET due_at = ?
+             WHERE LEAST(cardinality(sources), 8) IN (0, 1, 2, 3, 4, 5, 6, 7, 8) AND due_at > ?""";
+    /** Describes the first rows. The last column is PostgreSQL's estimate of all rows, a few seconds old. */
     private static final String BACKLOG = """
-            SELECT (SELECT count(*) FROM (SELECT DISTINCT chunk FROM apidrive.heal) AS chunks), count(*),
-                   count(last_error), min(created_at)
-              FROM apidrive.heal""";
+            SELECT count(DISTINCT chunk), count(*), count(last_error), min(created_at),
+                   pg_stat_get_live_tuples('apidrive.heal'::regclass)
+              FROM (SELECT chunk, last_error, created_at FROM apidrive.heal ORDER BY chunk LIMIT ?) AS head""";
 
     /** A task, and the time since which it has been due. */
     private record Due(Task task, Instant since) {
@@ -126,17 +130,18 @@ public final class PostgresHealQueue implements HealQueue {
 
     @Override
     public void expedite(Instant latest) {
-        database.inTransaction(connection -> Sql.run(connection, EXPEDITE, latest, latest));
+        database.inTransactionByIndex(connection -> Sql.run(connection, EXPEDITE, latest, latest));
     }
 
     @Override
     public Backlog backlog(Instant now) {
-        return database.autocommit(connection -> Sql.first(connection, BACKLOG, row -> {
+        return database.inTransactionByIndex(connection -> Sql.first(connection, BACKLOG, row -> {
             Duration waited = Instants.nullable(row, 4).map(createdAt -> Duration.between(createdAt, now))
                     .orElse(Duration.ZERO);
-            return new Backlog(row.getLong(1), row.getLong(2), row.getLong(3),
-                    waited.isNegative() ? Duration.ZERO : waited);
-        }).orElseThrow());
+            double scale = row.getLong(2) < MAX_COUNTED ? 1 : Math.max(1, row.getDouble(5) / MAX_COUNTED);
+            return new Backlog(Math.round(scale * row.getLong(1)), Math.round(scale * row.getLong(2)),
+                    Math.round(scale * row.getLong(3)), waited.isNegative() ? Duration.ZERO : waited);
+        }, MAX_COUNTED).orElseThrow());
     }
 
     /** Merges hints with the same chunk and node, and sorts them, which avoids deadlocks. */

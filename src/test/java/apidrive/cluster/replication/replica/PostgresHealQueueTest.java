@@ -1,6 +1,7 @@
 package apidrive.cluster.replication.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,6 +74,22 @@ class PostgresHealQueueTest extends HealQueueContract {
 
         assertThat(process(queue, 0)).isEqualTo(100);
         assertThat(rowsRead(own) - read).isLessThan(1_000);
+    }
+
+    @Test
+    void estimates_the_size_of_a_long_queue() {
+        int chunks = 3 * HealQueue.MAX_COUNTED;
+        HealQueue queue = new PostgresHealQueue(new Database(database.runner()), SELF);
+        database.execute("""
+                INSERT INTO apidrive.heal (chunk, node, created_at, due_at)
+                SELECT md5(i::text)::uuid, md5(node::text)::uuid, now(), now()
+                  FROM generate_series(1, %d) AS i, generate_series(1, 2) AS node""".formatted(chunks));
+
+        await().untilAsserted(() -> {
+            database.execute("ANALYZE apidrive.heal");
+            assertThat(queue.backlog(NOON)).extracting(HealQueue.Backlog::chunks, HealQueue.Backlog::hints)
+                    .containsExactly((long) chunks, 2L * chunks);
+        });
     }
 
     /** Adds tasks, then claims, postpones and completes up to 100; returns how many it claimed. */
