@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 class ThrottleTest {
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final double RATE = 1_000_000;
+    private static final double GIBIBYTE = 1 << 30;
 
     private double latency = Double.NaN;
     private final Throttle throttle = new Throttle(RATE, () -> latency);
@@ -80,6 +81,47 @@ class ThrottleTest {
         throttle.consume(65_536, NOON);
         assertThat(throttle.delay(NOON.minus(Duration.ofDays(3))).compareTo(Duration.ofSeconds(1))).isNegative();
         assertThat(throttle.delay(NOON.minus(Duration.ofDays(3)).plusSeconds(1))).isZero();
+    }
+
+    @Test
+    void without_clients_reaches_the_limit_within_seconds() {
+        Throttle fast = new Throttle(GIBIBYTE, () -> latency);
+
+        useFully(fast, 0, 7);
+
+        assertThat(fast.rate()).isEqualTo(GIBIBYTE);
+    }
+
+    @Test
+    void rises_while_clients_stay_fast_and_falls_when_they_slow_down() {
+        Throttle fast = new Throttle(GIBIBYTE, () -> latency);
+        latency = 10;
+        useFully(fast, 0, 60);
+        assertThat(fast.rate()).isBetween(4 * Throttle.FIRST_RATE, 5 * Throttle.FIRST_RATE);
+
+        latency = 100;
+        useFully(fast, 60, 63);
+
+        assertThat(fast.rate()).isLessThan(Throttle.FIRST_RATE);
+    }
+
+    @Test
+    void returns_to_the_first_rate_while_jobs_move_nothing() {
+        Throttle fast = new Throttle(GIBIBYTE, () -> latency);
+        useFully(fast, 0, 7);
+
+        for (int second = 7; second < 14; second++) {
+            fast.delay(NOON.plusSeconds(second));
+        }
+
+        assertThat(fast.rate()).isEqualTo(Throttle.FIRST_RATE);
+    }
+
+    private static void useFully(Throttle throttle, int from, int to) {
+        for (int second = from; second < to; second++) {
+            throttle.delay(NOON.plusSeconds(second));
+            throttle.consume((long) throttle.rate(), NOON.plusSeconds(second));
+        }
     }
 
     private void seconds(int from, int to) {
