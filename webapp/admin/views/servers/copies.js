@@ -47,7 +47,7 @@ function state(kind, title, text, ...more) {
     el('div', {}, el('h2', {}, title), text ? el('p', {}, text) : null), ...more);
 }
 
-function next({ Wanted, Possible, UnderReplicated, Peak, RepairInSeconds: wait }) {
+function next({ Wanted, Possible, UnderReplicated, Peak, SecondsLeft, RepairInSeconds: wait }) {
   if (wait !== null) {
     return el('p', { class: 'next' }, 'Repair starts in ', el('b', {}, clock(wait)));
   }
@@ -58,9 +58,10 @@ function next({ Wanted, Possible, UnderReplicated, Peak, RepairInSeconds: wait }
     return el('p', { class: 'next' },
       `There are too few servers for ${count(Wanted)} copies: start the missing one, or add another.`);
   }
+  const timeLeft = SecondsLeft === null ? '' : `, about ${span(SecondsLeft)} left`;
   return el('div', { class: 'next' },
     el('progress', { max: Peak, value: Peak - UnderReplicated, 'aria-label': 'Repaired' }),
-    el('p', {}, `${count(Peak - UnderReplicated)} of ${plural(Peak, 'chunk', 'chunks')} repaired`));
+    el('p', {}, `${count(Peak - UnderReplicated)} of ${plural(Peak, 'chunk', 'chunks')} repaired${timeLeft}`));
 }
 
 /** Formats seconds as m:ss, or in words if they are an hour or more. */

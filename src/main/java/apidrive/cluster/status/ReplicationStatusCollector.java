@@ -40,18 +40,20 @@ public final class ReplicationStatusCollector {
     private volatile ReplicationStatus last;
     private volatile double share;
     private volatile long queued;  // chunks in the heal queue at the last count
+    private final RepairEstimate estimate = new RepairEstimate();
     private Placement current;
     private Instant placementChangedAt;
     private Optional<Instant> lastMissingAt = Optional.empty();
-    private volatile UnderReplicated lacking = new UnderReplicated(0, 0, true);
+    private volatile UnderReplicated lacking = new UnderReplicated(0, 0, true, Optional.empty());
 
     /**
      * Chunks of the whole network that have fewer copies than wanted.
      *
      * @param peak      the highest count since it was last zero
      * @param isCounted whether every node has recounted since the last node failure; until then the count may be low
+     * @param timeLeft  the estimated time until the count is zero; empty unless it has fallen
      */
-    public record UnderReplicated(long chunks, long peak, boolean isCounted) {
+    public record UnderReplicated(long chunks, long peak, boolean isCounted, Optional<Duration> timeLeft) {
     }
 
     /** {@code copies} is the default number of copies of a chunk. */
@@ -109,12 +111,13 @@ public final class ReplicationStatusCollector {
         if (current != network.placement()) {
             current = network.placement();
             placementChangedAt = now;
+            estimate.restart();
         }
         if (lacking.chunks() == 0 || now.isAfter(placementChangedAt.plus(SyncJob.SECOND_ROUND_DELAY))) {
             double sum = share() + network.lackingElsewhere();
             long chunks = sum == 0 ? 0 : Math.max(1, Math.round(sum));
             lacking = new UnderReplicated(chunks, chunks == 0 ? 0 : Math.max(lacking.peak(), chunks),
-                    network.isCounted());
+                    network.isCounted(), estimate.update(chunks, now));
         }
         return lacking;
     }

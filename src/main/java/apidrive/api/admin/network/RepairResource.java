@@ -115,7 +115,8 @@ public final class RepairResource {
      * Summarizes the copies of the whole network. {@code UnderReplicated} counts the chunks with fewer copies than
      * {@code Wanted}; {@code Peak} is its highest value since it was last 0. Both may be too low until
      * {@code IsCounted} is true. {@code RepairInSeconds} is the time until a dead server's chunks are copied to
-     * others, null if there is no such server.
+     * others, null if there is no such server. {@code SecondsLeft} is the estimated time until no chunk lacks a copy,
+     * null until repair has made progress.
      */
     private Document copies() {
         ReplicationStatusCollector.UnderReplicated lacking = statusCollector.lacking(clock.instant());
@@ -124,7 +125,8 @@ public final class RepairResource {
                 .with("UnderReplicated", lacking.chunks())
                 .with("IsCounted", lacking.isCounted() && checks.health().copies() != Result.UNKNOWN)
                 .with("Peak", lacking.peak())
-                .with("RepairInSeconds", network.untilRepair().map(Duration::toSeconds).orElse(null));
+                .with("RepairInSeconds", network.untilRepair().map(Duration::toSeconds).orElse(null))
+                .with("SecondsLeft", lacking.timeLeft().map(Duration::toSeconds).orElse(null));
     }
 
     /**
