@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 import apidrive.bench.measure.Machine;
+import apidrive.bench.network.LargeServer;
 import apidrive.bench.network.NetworkHeal;
 import apidrive.bench.network.NetworkRetrievals;
 import apidrive.bench.network.NetworkStores;
@@ -95,6 +96,7 @@ public final class Bench implements Callable<Integer> {
                 List.of(new NetworkStores(testbed, plan)),
                 List.of(new NetworkRetrievals(testbed, plan)),
                 List.of(new NetworkHeal(testbed, plan)),
-                List.of(new NetworkSync(testbed, plan)));
+                List.of(new NetworkSync(testbed, plan)),
+                List.of(new LargeServer(testbed, plan)));
     }
 }

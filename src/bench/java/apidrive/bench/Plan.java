@@ -50,6 +50,10 @@ public final class Plan {
     @Option(names = "--many", defaultValue = "1000000", paramLabel = "chunks",
             description = "Small chunks in the large node; the small node gets a tenth. Default: ${DEFAULT-VALUE}")
     private int many;
+    @Option(names = "--chunk-rows", defaultValue = "20000000", paramLabel = "chunks",
+            description = "Chunks without bytes in the server that a new one joins; each needs 500 bytes of disk. "
+                    + "Default: ${DEFAULT-VALUE}")
+    private int chunkRows;
     @Option(names = "--network-chunks", defaultValue = "4096", paramLabel = "chunks",
             description = "Chunks in the network of five nodes, three copies of each. Default: ${DEFAULT-VALUE}")
     private int networkChunks;
@@ -135,6 +139,10 @@ public final class Plan {
 
     public int many() {
         return many;
+    }
+
+    public int chunkRows() {
+        return chunkRows;
     }
 
     public int networkChunks() {
