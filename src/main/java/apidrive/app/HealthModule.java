@@ -5,6 +5,7 @@ import java.util.List;
 import apidrive.api.admin.MetricHistory;
 import apidrive.api.admin.health.DriveChecks;
 import apidrive.api.admin.health.ServerChecks;
+import apidrive.api.admin.health.TestedSize;
 import apidrive.api.admin.node.ChunkTable;
 import apidrive.api.admin.node.DatabaseStatistics;
 import apidrive.chunk.ChunkService;
@@ -34,7 +35,7 @@ final class HealthModule {
         this.health = context.health();
         this.network = storage.network();
         this.peers = new PeerHealth(health, network.view(), network.client());
-        addServerChecks(storage.local().service(), admin.history(), jobs);
+        addServerChecks(storage.local(), admin.history(), jobs);
         addDriveChecks(admin.safety(), backup);
     }
 
@@ -51,14 +52,17 @@ final class HealthModule {
         }
     }
 
-    private void addServerChecks(ChunkService chunks, MetricHistory history, JobRunner jobs) {
+    private void addServerChecks(ChunkModule local, MetricHistory history, JobRunner jobs) {
         ServerChecks server = new ServerChecks(context.config().url().getAuthority());
+        ChunkService chunks = local.service();
         Membership membership = network.membership();
         Database database = context.database();
         health.poll(Topic.DISK, () -> server.disk(context.disk().state()));
         health.poll(Topic.SLOTS, () -> server.slots(chunks.slots(), membership.self().profile().offersRoom()));
         health.poll(Topic.DATABASE, () -> server.database(new DatabaseStatistics(database).unsafeSettings()));
         health.poll(Topic.CHUNKS, () -> server.chunks(new ChunkTable(database).countDamaged()));
+        health.poll(Topic.SERVER_SIZE,
+                () -> TestedSize.ofServer(server.server(), local.inventory(), context.leaseClock().instant()));
         health.add(Topic.JOBS, () -> server.jobs(jobs.statuses()));
         health.add(Topic.REQUESTS, () -> server.requests(history.all()));
         health.add(Topic.MEMBERSHIP,
@@ -75,6 +79,7 @@ final class HealthModule {
         health.add(Topic.NAMES, safety::checkNames);
         health.poll(Topic.DIRECTORY_PAGES, () -> context.directory().pages().check(pages));
         health.poll(Topic.RESTORED_FILES, () -> DriveChecks.restoredFiles(new RevivedPins(directory).count()));
+        health.poll(Topic.DRIVE_SIZE, () -> TestedSize.ofDrive(directory));
         health.poll(Topic.LDAP, () -> LdapRun.check(directory));
         if (context.config().access().smtp().isPresent()) {
             health.poll(Topic.MAIL, new MailStatus(directory)::check);

@@ -26,6 +26,8 @@ public enum Topic {
     REQUESTS(Scope.SERVER, "the requests", "requests failed"),
     MEMBERSHIP(Scope.SERVER, "the membership", "server not in service"),
     DATABASE(Scope.SERVER, "the database", "unsafe database"),
+    SERVER_SIZE(Scope.SERVER, "the size of the server", "server nears the tested size"),
+    DRIVE_SIZE(Scope.DIRECTORY, "the size of the drive", "drive nears the tested size"),
     BACKUP(Scope.DIRECTORY, "the backups", "no good backup"),
     MAIL(Scope.DIRECTORY, "e-mail", "an e-mail failed"),
     LDAP(Scope.DIRECTORY, "LDAP", "LDAP needs attention");
