@@ -1,12 +1,13 @@
 -- Grants the role of the node the privileges that it needs, and no others. Flyway runs this file again when the name
 -- of the role changes.
 GRANT USAGE ON SCHEMA apidrive TO "${runner}";
-GRANT SELECT ON apidrive.expiry_partition, apidrive.node, apidrive.flyway_schema_history TO "${runner}";
+GRANT SELECT ON apidrive.expiry_partition, apidrive.table_part, apidrive.node, apidrive.flyway_schema_history TO
+      "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.chunk, apidrive.deferred_delete, apidrive.object TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON apidrive.chunk_data, apidrive.chunk_data_0, apidrive.piece_data TO "${runner}";
 GRANT SELECT, UPDATE ON apidrive.slot_shard TO "${runner}";
 GRANT EXECUTE ON FUNCTION apidrive.create_expiry_partition(timestamptz, timestamptz),
-      apidrive.drop_expiry_partition(integer) TO "${runner}";
+      apidrive.drop_expiry_partition(integer), apidrive.create_table_part(text, integer) TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.pin, apidrive.released_pin, apidrive.unreachable_owner TO
       "${runner}";
@@ -34,13 +35,16 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.directory_dump, apidrive.direct
 GRANT USAGE ON SCHEMA apidrive_view TO "${runner}";
 GRANT SELECT ON ALL TABLES IN SCHEMA apidrive_view TO "${runner}";
 
--- Expiry partitions that were created for an earlier role. New ones get the privileges of chunk_data.
+-- Expiry partitions and parts that were created for an earlier role. New ones copy the privileges from above.
 DO $$
 DECLARE
-    number integer;
+    name text;
 BEGIN
-    FOR number IN SELECT expiry_partition FROM apidrive.expiry_partition LOOP
-        EXECUTE format('GRANT SELECT, INSERT, DELETE ON apidrive.chunk_data_%s TO "${runner}"', number);
+    FOR name IN
+        SELECT 'chunk_data_' || expiry_partition FROM apidrive.expiry_partition
+        UNION ALL SELECT first_table || '_' || part FROM apidrive.table_part WHERE part > 0
+    LOOP
+        EXECUTE format('GRANT SELECT, INSERT, DELETE ON apidrive.%I TO "${runner}"', name);
     END LOOP;
 END
 $$;

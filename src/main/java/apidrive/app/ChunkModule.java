@@ -78,7 +78,8 @@ final class ChunkModule implements AutoCloseable {
         jobs.start(blocks, clock);
         jobs.start(new DeferredDeleteJob(new DeferredDeletes(database), disk));
         jobs.start(new ChunkSumJob(database, new Random()));
-        jobs.start(new DiskSpaceJob(disk));
+        jobs.start(store.pinnedParts());
+        jobs.start(new DiskSpaceJob(disk, store.pinnedParts()));
         jobs.start(service.renewals(), clock);
     }
 

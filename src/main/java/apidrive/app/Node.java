@@ -240,6 +240,7 @@ public final class Node implements AutoCloseable {
         }
         policy.start(jobs);
         chunks.start(jobs);
+        jobs.start(stores.localPieces().parts());
         jobs.start(traffic.quota());
         jobs.start(schema);
         jobs.start(new ClockJob(context.clock(), context.leaseClock()));

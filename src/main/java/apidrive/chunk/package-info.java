@@ -32,14 +32,15 @@
  * ({@link apidrive.chunk.postgres.ExpiryPartitions}). Dropping a partition deletes a day's chunks with almost no WAL;
  * deleting them one by one would write as much WAL as the data itself.
  * {@link apidrive.chunk.postgres.PartitionSweepJob} moves the chunks that are still kept out of an expired partition
- * first. Bytes of pinned chunks are in a partition of their own, which is never dropped.
+ * first. Bytes of pinned chunks are in partitions of their own, which are never dropped
+ * ({@link apidrive.chunk.postgres.TableParts}).
  *
  * <p>Chunks that are deleted before they expire free their slots at once. A job deletes their bytes later
  * ({@link apidrive.chunk.postgres.DeferredDeletes}), because doing both in one transaction took 5 s for 1 GiB.
  * {@link apidrive.chunk.postgres.SlotCounter} counts slots in the transaction that allocates them. The count is split
  * over several rows, because a single row would serialize all commits.
  *
- * <p>A chunk takes a whole slot while its bytes are in an expiry partition, and counts by its size in the partition
+ * <p>A chunk takes a whole slot while its bytes are in an expiry partition, and counts by its size in a partition
  * for pinned chunks ({@link Slots}). Bytes never leave that partition, so the room of a stored chunk never grows. If
  * the lease decided, a full node would have to refuse renewals, the leases that peers report, and releases of pins.
  *

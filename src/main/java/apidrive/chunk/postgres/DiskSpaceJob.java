@@ -15,10 +15,12 @@ public final class DiskSpaceJob implements Job {
     private static final int PAUSE_FACTOR = 4;  // vacuums for at most a fifth of the time
 
     private final Disk disk;
+    private final TableParts pinnedParts;
     private boolean wasFull;
 
-    public DiskSpaceJob(Disk disk) {
+    public DiskSpaceJob(Disk disk, TableParts pinnedParts) {
         this.disk = disk;
+        this.pinnedParts = pinnedParts;
     }
 
     @Override
@@ -45,7 +47,7 @@ public final class DiskSpaceJob implements Job {
             return INTERVAL;
         }
         long begin = System.nanoTime();
-        disk.setReusable(disk.vacuum(ExpiryPartitions.table(ExpiryPartitions.PINNED)));
+        disk.setReusable(pinnedParts.chooseByVacuum());
         return INTERVAL.plusNanos(PAUSE_FACTOR * (System.nanoTime() - begin));
     }
 }

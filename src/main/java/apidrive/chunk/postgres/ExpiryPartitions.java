@@ -15,20 +15,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The partitions of {@code chunk_data}. An expiry partition has the bytes of chunks whose lease ends within it, and is
- * dropped as a whole. The bytes of pinned chunks are in a partition that is never dropped. The list of partitions is
- * cached, and reloaded after a miss.
+ * dropped as a whole. The bytes of pinned chunks are in {@link TableParts}, which are never dropped, and whose
+ * numbers are negated here. The list of expiry partitions is cached, and reloaded after a miss.
  */
 final class ExpiryPartitions {
     private static final Logger LOG = LoggerFactory.getLogger(ExpiryPartitions.class);
-    /** Number of the partition for pinned chunks. */
-    static final int PINNED = 0;
+    static final String FIRST_PINNED_TABLE = "chunk_data_0";
     private static final int PARTITIONS_PER_LIFETIME = 30;  // one per day with a 30-day lease
     private static final int AHEAD = 2;  // expiry partitions made before they are needed
 
     private static final String LIST =
             "SELECT expiry_partition, starts_at, ends_at FROM apidrive.expiry_partition ORDER BY starts_at";
     /** Creating a partition locks chunk_data, and inserts queue up behind it while it waits for that lock. */
-    private static final String SHORT_LOCK_TIMEOUT = "SET LOCAL lock_timeout = '1s'";
+    static final String SHORT_LOCK_TIMEOUT = "SET LOCAL lock_timeout = '1s'";
     private static final String CREATE = "SELECT apidrive.create_expiry_partition(?, ?)";
 
     /** A partition: the bytes of leases that end in [{@code starts}, {@code ends}). */
@@ -40,16 +39,28 @@ final class ExpiryPartitions {
 
     private final Database database;
     private final Lease lease;
+    private final TableParts pinnedParts;
     private volatile List<Partition> cached = List.of();
 
-    ExpiryPartitions(Database database, Lease lease) {
+    ExpiryPartitions(Database database, Lease lease, TableParts pinnedParts) {
         this.database = database;
         this.lease = lease;
+        this.pinnedParts = pinnedParts;
     }
 
-    /** Returns the name of the table with the bytes of an expiry partition. */
+    /** Returns the name of the table with the bytes of a partition. */
     static String table(int partition) {
-        return "apidrive.chunk_data_" + partition;
+        return isForPinned(partition) ? TableParts.table(FIRST_PINNED_TABLE, -partition)
+                : "apidrive.chunk_data_" + partition;
+    }
+
+    static boolean isForPinned(int partition) {
+        return partition <= 0;
+    }
+
+    /** Returns the number of the partition for new bytes of pinned chunks. */
+    int forPinned() {
+        return -pinnedParts.current();
     }
 
     /** Returns the time span that a new expiry partition covers. */

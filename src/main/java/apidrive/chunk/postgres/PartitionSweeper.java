@@ -62,7 +62,7 @@ final class PartitionSweeper {
             SELECT count(*), COALESCE(sum(size), 0) FROM gone""";
     /** Chunks whose last pin was released while they had a lease: the index contains only these. */
     private static final String UNPINNED = """
-            SELECT id FROM apidrive.chunk WHERE expiry_partition = 0 AND NOT is_pinned AND leased_until <= ?
+            SELECT id FROM apidrive.chunk WHERE expiry_partition <= 0 AND NOT is_pinned AND leased_until <= ?
             LIMIT ? FOR UPDATE SKIP LOCKED""";
     /** False if another process has dropped the expiry partition meanwhile. */
     private static final String EXISTS =
@@ -157,8 +157,8 @@ final class PartitionSweeper {
     }
 
     /**
-     * Deletes chunks that are still in the pinned partition, but no longer have a pin or a lease. Returns whether
-     * there were any.
+     * Deletes chunks that are still in a partition for pinned ones, but no longer have a pin or a lease. Returns
+     * whether there were any.
      */
     private static boolean deleteUnpinned(Connection connection, Instant now) throws SQLException {
         List<ChunkId> expired = Columns.ids(connection, UNPINNED, now, MOVE_BATCH);
@@ -172,7 +172,7 @@ final class PartitionSweeper {
             return 0;
         }
         ExpiryPartitions.Partition to = target.get();
-        boolean isPinned = to.number() == ExpiryPartitions.PINNED;
+        boolean isPinned = ExpiryPartitions.isForPinned(to.number());
         Instant from = to.starts().isAfter(now) ? to.starts() : now;
         String sql = MOVE.formatted(ExpiryPartitions.table(to.number()), ExpiryPartitions.table(partition.number()));
         List<Long> freed = Sql.rows(connection, sql, row -> row.getLong(1), partition.number(), isPinned, from,
@@ -188,7 +188,7 @@ final class PartitionSweeper {
     private Optional<ExpiryPartitions.Partition> target(Connection connection,
             ExpiryPartitions.Partition partition, Instant now) throws SQLException {
         return Sql.first(connection, ANY_LIVE, row -> row.getBoolean(1)
-                ? Optional.of(new ExpiryPartitions.Partition(ExpiryPartitions.PINNED, now, now))
+                ? Optional.of(new ExpiryPartitions.Partition(partitions.forPinned(), now, now))
                 : partitions.find(Instants.instant(row, 2)),
                 partition.number(), now).orElse(Optional.empty());
     }

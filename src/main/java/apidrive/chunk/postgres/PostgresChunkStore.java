@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.CHUNK_NOT_FOUND;
 import static apidrive.common.problem.Problem.ID_TAKEN;
 import static apidrive.common.problem.Problem.NOT_READY;
 import static apidrive.common.problem.Problem.NO_FREE_SLOT;
+import static apidrive.common.sql.SqlFailure.unlessCorrupt;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 import apidrive.chunk.ChunkInfo;
 import apidrive.chunk.ChunkProblems;
@@ -52,6 +52,7 @@ public final class PostgresChunkStore implements ChunkStore {
     private final Database database;
     private final Disk disk;
     private final SlotCounter slotCounter;
+    private final TableParts pinnedParts;
     private final ExpiryPartitions partitions;
     private final PartitionSweeper sweeper;
 
@@ -65,7 +66,8 @@ public final class PostgresChunkStore implements ChunkStore {
         this.database = database;
         this.disk = disk;
         this.slotCounter = new SlotCounter(slots);
-        this.partitions = new ExpiryPartitions(database, lease);
+        this.pinnedParts = TableParts.ofChunks(database, disk);
+        this.partitions = new ExpiryPartitions(database, lease, pinnedParts);
         this.sweeper = new PartitionSweeper(database, disk, partitions);
     }
 
@@ -120,6 +122,11 @@ public final class PostgresChunkStore implements ChunkStore {
                 Sql.first(connection, COUNT_DUE, row -> row.getLong(1), now).orElseThrow());
     }
 
+    /** Returns the tables for the bytes of pinned chunks. The node runs them as a job. */
+    public TableParts pinnedParts() {
+        return pinnedParts;
+    }
+
     /** Creates the partitions that writes need. A node calls this before it serves requests. */
     public void createPartitionsAhead(Instant now) {
         partitions.createAhead(now);
@@ -157,18 +164,6 @@ public final class PostgresChunkStore implements ChunkStore {
     private GetResult refuseAsDamaged(ChunkId id, Instant now) {
         unlessCorrupt(() -> database.update(ReadTransaction.MARK_DAMAGED, now, id.uuid()));
         return GetResult.refused(CHUNK_DAMAGED);
-    }
-
-    /** Returns empty if PostgreSQL has found corrupt data. */
-    private static <T> Optional<T> unlessCorrupt(Supplier<T> work) {
-        try {
-            return Optional.of(work.get());
-        } catch (SqlFailure failure) {
-            if (!failure.isCorruption()) {
-                throw failure;
-            }
-            return Optional.empty();
-        }
     }
 
     private Function<Put, PutResult> store(Map<ChunkId, PreparedPut> batch, Lease.Term term) {
@@ -209,14 +204,14 @@ public final class PostgresChunkStore implements ChunkStore {
         });
     }
 
-    /** Claims space that deleted files left in the table of pinned chunks; see {@link DiskSpaceJob}. */
+    /** Claims space that deleted files left in a table of pinned chunks; see {@link DiskSpaceJob}. */
     private boolean tryReuseSpace(PreparedPut prepared) {
-        return prepared.expiryPartition() == ExpiryPartitions.PINNED && disk.tryReuse(prepared.chunk().size());
+        return ExpiryPartitions.isForPinned(prepared.expiryPartition()) && disk.tryReuse(prepared.chunk().size());
     }
 
     private PreparedPut prepare(Put put) {
         if (!put.pins().isEmpty()) {
-            return new PreparedPut(put, ExpiryPartitions.PINNED);
+            return new PreparedPut(put, partitions.forPinned());
         }
         return partitions.at(put.leasedUntil())
                 .map(partition -> new PreparedPut(put, partition.number()))

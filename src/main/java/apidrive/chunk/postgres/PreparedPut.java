@@ -17,6 +17,6 @@ record PreparedPut(Put put, int expiryPartition) {
 
     /** Returns the bytes of the node's capacity that the chunk takes if it is new. */
     long room() {
-        return expiryPartition == ExpiryPartitions.PINNED ? Slots.room(chunk().size()) : Chunk.MAX_BYTES;
+        return ExpiryPartitions.isForPinned(expiryPartition) ? Slots.room(chunk().size()) : Chunk.MAX_BYTES;
     }
 }

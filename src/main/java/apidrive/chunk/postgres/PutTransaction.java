@@ -45,11 +45,12 @@ final class PutTransaction {
     private static final String SELECT_ALL = """
             SELECT id, digest, copies, leased_until, damaged_at IS NOT NULL
             FROM apidrive.chunk WHERE id = ANY (?)""";
-    /** A chunk stays in the partition for pinned chunks, because it would need more room in any other. */
+    /** A chunk stays in a partition for pinned chunks, because it would need more room in an expiry partition. */
     private static final String REPAIR = """
             WITH before AS (SELECT id, expiry_partition, size FROM apidrive.chunk WHERE id = ? FOR UPDATE)
             UPDATE apidrive.chunk SET damaged_at = NULL, digest = ?, size = ?,
-                                      expiry_partition = CASE before.expiry_partition WHEN 0 THEN 0 ELSE ? END
+                                      expiry_partition = CASE WHEN before.expiry_partition <= 0
+                                                              THEN before.expiry_partition ELSE ? END
               FROM before WHERE chunk.id = before.id
             RETURNING chunk.expiry_partition,
                       apidrive.chunk_room(before.expiry_partition, before.size), before.size""";

@@ -3,6 +3,7 @@ package apidrive.common.sql;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import com.google.common.base.Throwables;
 
@@ -63,6 +64,18 @@ public final class SqlFailure extends RuntimeException {
     /** Whether the server found corrupt data (class XX). */
     public boolean isCorruption() {
         return sqlState.startsWith("XX");
+    }
+
+    /** Returns the result of {@code work}; empty if it fails because the server found corrupt data. */
+    public static <T> Optional<T> unlessCorrupt(Supplier<T> work) {
+        try {
+            return Optional.of(work.get());
+        } catch (SqlFailure failure) {
+            if (!failure.isCorruption()) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 
 import apidrive.chunk.Slots;
 import apidrive.chunk.postgres.SlotCounter;
+import apidrive.chunk.postgres.TableParts;
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -37,9 +38,13 @@ public final class PieceTable {
     private static final String DISK_IS_FULL = "the disk of the server is full";
     private static final int CONNECTIONS = 3;  // chunks and the directory use the same pool
     private static final int WAITING = 64;  // each waiting put holds up to 1 MiB
+    private static final int MAX_COUNTED = 10_000;  // rows
 
+    /** Each part has its own primary key, so puts of one piece take turns. */
+    private static final String LOCK_KEY = "SELECT pg_advisory_xact_lock(hashtext('apidrive.piece_data'), ?)";
     private static final String INSERT = """
-            INSERT INTO apidrive.piece_data (directory, key, size, data) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING""";
+            INSERT INTO %s (directory, key, size, data) SELECT ?, ?, ?, ?
+             WHERE NOT EXISTS (SELECT FROM apidrive.piece_data WHERE directory = ? AND key = ?)""";
     private static final String SELECT = "SELECT data FROM apidrive.piece_data WHERE directory = ? AND key = ?";
     private static final String DELETE =
             "DELETE FROM apidrive.piece_data WHERE directory = ? AND key = ? RETURNING size";
@@ -47,10 +52,15 @@ public final class PieceTable {
             "SELECT key FROM apidrive.piece_data WHERE directory = ? ORDER BY key LIMIT ?";
     private static final String NEXT_KEYS =
             "SELECT key FROM apidrive.piece_data WHERE directory = ? AND key > ? ORDER BY key LIMIT ?";
-    private static final String COUNT = "SELECT count(*) FROM apidrive.piece_data";
+    private static final String COUNT = "SELECT count(*) FROM (SELECT FROM apidrive.piece_data LIMIT ?) AS bounded";
+    private static final String ESTIMATE = """
+            SELECT sum(GREATEST(reltuples, 0))::bigint FROM pg_class
+             WHERE oid = ANY (ARRAY(SELECT inhrelid FROM pg_inherits WHERE inhparent = 'apidrive.piece_data'::regclass)
+                              || 'apidrive.piece_data'::regclass::oid)""";
 
     private final Database database;
     private final Disk disk;
+    private final TableParts parts;
     private final SlotCounter slots;
     private final BooleanSupplier isActive;
     private final Bulkhead bulkhead = new Bulkhead(CONNECTIONS, WAITING,
@@ -63,13 +73,23 @@ public final class PieceTable {
     public PieceTable(Database database, Disk disk, long slots, BooleanSupplier isActive) {
         this.database = database;
         this.disk = disk;
+        this.parts = TableParts.ofPieces(database, disk);
         this.slots = new SlotCounter(slots);
         this.isActive = isActive;
     }
 
-    /** Returns the number of pieces. */
+    /** Returns the tables of the pieces. The node runs them as a job. */
+    public TableParts parts() {
+        return parts;
+    }
+
+    /** Returns the number of pieces: exact below 10,000, and from there on as of the last ANALYZE. */
     public long count() {
-        return inTransaction(connection -> Sql.first(connection, COUNT, row -> row.getLong(1))).orElseThrow();
+        return inTransaction(connection -> {
+            long counted = Sql.first(connection, COUNT, row -> row.getLong(1), MAX_COUNTED).orElseThrow();
+            return counted < MAX_COUNTED ? counted
+                    : Math.max(counted, Sql.first(connection, ESTIMATE, row -> row.getLong(1)).orElseThrow());
+        });
     }
 
     /** Throws STORE_FULL if slots or disk space are lacking, or the node is not active; MALFORMED for a bad size. */
@@ -80,7 +100,9 @@ public final class PieceTable {
         try {
             withPermit(connection -> {
                 requireRoom();  // only now, because a drain may begin while a call waits
-                boolean isNew = Sql.run(connection, INSERT, directory, key, data.length, data) > 0;
+                Sql.run(connection, LOCK_KEY, key.hashCode());
+                boolean isNew = Sql.run(connection, INSERT.formatted(parts.currentTable()), directory, key,
+                        data.length, data, directory, key) > 0;
                 if (isNew && !slots.tryAdd(connection, data.length)) {
                     throw STORE_FULL.because("the server has too few free slots");
                 }

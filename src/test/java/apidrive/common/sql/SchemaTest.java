@@ -70,6 +70,7 @@ class SchemaTest {
         "TRUNCATE apidrive.heal",
         "DROP TABLE apidrive.block_list",
         "DELETE FROM apidrive.expiry_partition",
+        "DELETE FROM apidrive.table_part",
         "UPDATE apidrive.node SET id = gen_random_uuid()",
         "UPDATE apidrive.node SET key = NULL",
         "DELETE FROM apidrive.flyway_schema_history",

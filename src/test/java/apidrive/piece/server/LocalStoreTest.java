@@ -6,6 +6,7 @@ import static apidrive.piece.ByteStore.MAX_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -163,6 +164,42 @@ class LocalStoreTest extends ByteStoreContract {
 
         assertThat(pages).extracting(List::size).containsExactly(1_000, 1_000, 1);
         assertThat(pages.stream().flatMap(List::stream)).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_piece_is_in_only_one_of_several_parts() {
+        try (TestDatabase own = TestDatabase.migrated()) {
+            PieceTable table = new PieceTable(new Database(own.runner()), disk, MANY_SLOTS, () -> true);
+            ByteStore store = new LocalStore(table, () -> directory);
+            UUID first = UUID.randomUUID();
+            UUID second = UUID.randomUUID();
+            store.put(first, bytes(50_000));
+            own.execute("UPDATE apidrive.table_part SET capacity = 50000");
+            table.parts().step(Instant.EPOCH);
+
+            store.put(first, bytes(50_000));
+            store.put(second, bytes(60_000));
+
+            assertThat(own.texts("SELECT key FROM apidrive.piece_data_1")).containsExactly(second.toString());
+            assertThat(keys(store)).containsExactlyInAnyOrder(first, second);
+            assertThat(store.get(second)).contains(bytes(60_000));
+            store.delete(first);
+            store.delete(second);
+            assertThat(table.count()).isZero();
+            assertThat(own.number("SELECT used FROM apidrive_view.slots")).isZero();
+        }
+    }
+
+    @Test
+    void estimates_the_number_of_very_many_pieces() {
+        database.execute("""
+                INSERT INTO apidrive.piece_data (directory, key, size, data)
+                SELECT gen_random_uuid(), gen_random_uuid(), 1, 'x' FROM generate_series(1, 12000);
+                UPDATE apidrive.slot_shard SET room = 12000 * apidrive.room(1), bytes = 12000 WHERE shard = 0;
+                ANALYZE apidrive.piece_data""");
+
+        assertThat(new PieceTable(new Database(database.runner()), disk, MANY_SLOTS, () -> true).count())
+                .isEqualTo(12_000);
     }
 
     @Test

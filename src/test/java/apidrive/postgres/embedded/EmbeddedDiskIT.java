@@ -1,5 +1,8 @@
 package apidrive.postgres.embedded;
 
+import static apidrive.chunk.ChunkStoreContract.MONTH;
+import static apidrive.chunk.ChunkStoreContract.NOON;
+import static apidrive.chunk.ChunkStoreContract.chunk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,9 +13,13 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.chunk.Put;
+import apidrive.chunk.postgres.DiskSpaceJob;
+import apidrive.chunk.postgres.PostgresChunkStore;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
@@ -81,6 +88,27 @@ class EmbeddedDiskIT {
         assertThat(writer.dumpIfChanged().size()).isLessThan(first.size());
         assertThat(database.number("SELECT pg_table_size('apidrive.directory_dump_part')"))
                 .isLessThan(first.size() * 5 / 4);
+    }
+
+    @Test
+    void a_full_disk_takes_chunks_into_the_part_with_freed_space() throws Exception {
+        database.execute("""
+                SELECT apidrive.create_table_part('chunk_data_0', 1);
+                ALTER TABLE apidrive.chunk_data_0_1 SET (autovacuum_enabled = false);
+                INSERT INTO apidrive.chunk_data_0_1
+                SELECT gen_random_uuid(), -1, convert_to(repeat('x', 65536), 'UTF8') FROM generate_series(1, 20);
+                DELETE FROM apidrive.chunk_data_0_1""");
+        PostgresChunkStore store = new PostgresChunkStore(runner, disk, 10, MONTH);
+        resize(FULL_MIB);
+
+        await().until(() -> {
+            new DiskSpaceJob(disk, store.pinnedParts()).step(NOON);
+            return disk.room().orElseThrow() > 0;
+        });
+        store.pinnedParts().step(NOON);
+        store.put(List.of(Put.pinned(chunk("new"), 3, List.of(), new UUID(1, 1), Optional.empty())), MONTH.from(NOON));
+
+        assertThat(database.number("SELECT count(*) FROM apidrive.chunk_data_0_1")).isOne();
     }
 
     @Test

@@ -24,7 +24,7 @@ public final class DatabaseStatistics {
                    GREATEST(pg_class.reltuples, 0)::bigint, pg_relation_size(pg_class.oid) = 0
             FROM apidrive_view.expiry_partitions AS expiry
             LEFT JOIN pg_class ON pg_class.oid = to_regclass(expiry.partition)
-            ORDER BY expiry.starts_at NULLS FIRST LIMIT ?""";
+            ORDER BY expiry.starts_at NULLS FIRST, expiry.expiry_partition DESC LIMIT ?""";
     private static final String CONNECTIONS = """
             SELECT COALESCE(application_name, ''), COALESCE(state, 'other'), count(*) FROM pg_stat_activity
              WHERE datname = current_database() GROUP BY 1, 2 ORDER BY 3 DESC, 1, 2""";
@@ -65,7 +65,7 @@ public final class DatabaseStatistics {
     }
 
     /**
-     * Returns at most 1,000 partitions: the one for pinned chunks, which has no times and is never dropped, then the
+     * Returns at most 1,000 partitions: those for pinned chunks, which have no times and are never dropped, then the
      * others in order of expiry. {@code Rows} is as of the last ANALYZE.
      */
     private List<Document> partitions() {
