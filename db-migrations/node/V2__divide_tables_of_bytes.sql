@@ -77,3 +77,25 @@ COMMENT ON COLUMN apidrive_view.expiry_partitions.expiry_partition IS
     'Number of the partition; 0 or less: one for pinned chunks';
 COMMENT ON COLUMN apidrive_view.expiry_partitions.starts_at IS
     'The partition holds chunks whose lease ends at this time or later; null: one for pinned chunks';
+
+-- The scrub goes through the pages of the tables, and no longer through the ids. It begins a new pass.
+DELETE FROM apidrive.scrub_cursor;
+ALTER TABLE apidrive.scrub_cursor
+    DROP COLUMN after, ADD table_name text NOT NULL, ADD page bigint NOT NULL, ADD last_began timestamptz;
+
+COMMENT ON COLUMN apidrive.scrub_cursor.table_name IS 'The table that the scrub reads; empty before the first';
+COMMENT ON COLUMN apidrive.scrub_cursor.page IS 'Number of the next page of that table';
+COMMENT ON COLUMN apidrive.scrub_cursor.last_began IS 'When the last complete pass began; null: none is complete';
+COMMENT ON COLUMN apidrive.chunk.checked_at IS 'When a read that renewed the lease last verified the bytes';
+
+-- The scrub updates no row of an intact chunk. A complete pass has read all chunks that were stored before it began.
+CREATE OR REPLACE VIEW apidrive_view.chunks AS
+SELECT id, size, encode(digest, 'hex') AS sha256, apidrive.real_time(stored_at) AS stored_at,
+       apidrive.real_time(leased_until) AS leased_until, is_pinned, apidrive.real_time(damaged_at) AS damaged_at,
+       apidrive.real_time(GREATEST(checked_at, (SELECT last_began FROM apidrive.scrub_cursor
+                                                 WHERE last_began >= stored_at AND damaged_at IS NULL))) AS checked_at,
+       expiry_partition, copies
+  FROM apidrive.chunk;
+
+COMMENT ON COLUMN apidrive_view.chunks.checked_at IS
+    'The bytes matched the SHA-256 at this time or later; null: not known to have been read';

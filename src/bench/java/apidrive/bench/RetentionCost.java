@@ -18,7 +18,6 @@ import apidrive.bench.server.Testbed;
 import apidrive.chunk.Lease;
 import apidrive.chunk.Put;
 import apidrive.chunk.postgres.PostgresChunkStore;
-import apidrive.chunk.postgres.PostgresInventory;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
@@ -65,7 +64,7 @@ final class RetentionCost implements Section {
             List<ChunkId> ids = store(store);
             databases.checkpoint();
             long before = databases.number(NAME, WAL);
-            simulateMonth(store, new PostgresInventory(database), ids);
+            simulateMonth(store, ids);
             double wal = databases.number(NAME, WAL) - before;
             databases.execute(NAME, CHUNKS, ADD_PINS, "VACUUM apidrive.pin");
             double pins = databases.number(NAME, "SELECT pg_total_relation_size('apidrive.pin')");
@@ -99,7 +98,7 @@ final class RetentionCost implements Section {
     }
 
     /** Does each day's work: creates and drops expiry partitions, and scrubs a thirtieth of the chunks. */
-    private static void simulateMonth(PostgresChunkStore store, PostgresInventory inventory, List<ChunkId> ids) {
+    private static void simulateMonth(PostgresChunkStore store, List<ChunkId> ids) {
         Instant now = Instant.now();
         for (int day = 0; day < DAYS; day++) {
             now = now.plus(Duration.ofDays(1));
@@ -112,7 +111,6 @@ final class RetentionCost implements Section {
                 if (store.get(batch, now).size() < batch.size()) {
                     throw new IllegalStateException("a chunk of an object is lost");
                 }
-                inventory.markVerified(batch, now);
             }
         }
     }

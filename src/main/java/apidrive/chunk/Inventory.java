@@ -43,9 +43,6 @@ public interface Inventory {
      */
     void merge(Collection<InventoryEntry> leases, Instant now);
 
-    /** Records that the bytes of these chunks were read and match their ids. */
-    void markVerified(Collection<ChunkId> ids, Instant now);
-
     /**
      * Deletes local copies that have been handed off, with their pins, and frees their slots; returns how many. Skips
      * a copy whose lease, pins or copy count no longer match its entry: a client has stored or retrieved it since.

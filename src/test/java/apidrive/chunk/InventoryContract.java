@@ -191,7 +191,6 @@ public abstract class InventoryContract {
     @Test
     void accepts_empty_lists() {
         inventory.merge(List.of(), NOON);
-        inventory.markVerified(List.of(), NOON);
 
         assertThat(inventory.release(List.of())).isZero();
         assertThat(inventory.find(List.of(), NOON)).isEmpty();

@@ -160,11 +160,6 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
                 chunks.put(lease.id(), row.merged(lease.copies(), lease.leasedUntil()))));
     }
 
-    /** Does nothing, because bytes in memory need no scrub. */
-    @Override
-    public void markVerified(Collection<ChunkId> ids, Instant now) {
-    }
-
     @Override
     public synchronized int release(Collection<InventoryEntry> copies) {
         int before = chunks.size();

@@ -44,9 +44,6 @@ public final class PostgresInventory implements Inventory {
             SELECT %s FROM apidrive.chunk
             WHERE id = ANY (?) AND (is_pinned OR leased_until > ?) AND damaged_at IS NULL""".formatted(COLUMNS);
     private static final String ANY = "SELECT %s FROM apidrive.chunk WHERE id = ANY (?)".formatted(COLUMNS);
-    private static final String MARK_VERIFIED = """
-            WITH read AS (SELECT id FROM apidrive.chunk WHERE id = ANY (?) ORDER BY id FOR UPDATE)
-            UPDATE apidrive.chunk SET checked_at = ? FROM read WHERE chunk.id = read.id""";
     private static final String PINS = """
             SELECT given.id, found.pin
               FROM unnest(?) AS given (id)
@@ -90,11 +87,6 @@ public final class PostgresInventory implements Inventory {
         database.run(connection -> {
             LeaseRows.mergeEntries(connection, leases, now);
         });
-    }
-
-    @Override
-    public void markVerified(Collection<ChunkId> ids, Instant now) {
-        database.inTransaction(connection -> Sql.run(connection, MARK_VERIFIED, Columns.uuids(connection, ids), now));
     }
 
     @Override

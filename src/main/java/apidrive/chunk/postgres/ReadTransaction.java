@@ -32,7 +32,8 @@ final class ReadTransaction {
     private static final String SELECT_LIVE = """
             SELECT id, digest, size, expiry_partition, leased_until, damaged_at IS NOT NULL, copies, is_pinned
               FROM apidrive.chunk WHERE id %s AND (is_pinned OR leased_until > ?)""".formatted(Columns.AMONG);
-    private static final String SELECT_BYTES = "SELECT id, data FROM %s WHERE id " + Columns.AMONG;
+    /** Large values are read after the sort, and so in the order in which they were written. */
+    private static final String SELECT_BYTES = "SELECT id, data FROM %s WHERE id " + Columns.AMONG + " ORDER BY ctid";
     static final String MARK_DAMAGED = """
             UPDATE apidrive.chunk SET damaged_at = ? WHERE id = ? AND damaged_at IS NULL""";
 

@@ -38,7 +38,7 @@ public final class RepairJobs {
         this.sync = new SyncJob(network, peers, local, queue, lease, new Random());
         this.heal = new HealJob(network, peers, local, queue, lease, throttle);
         this.handoff = new HandoffJob(network, peers, local, queue);
-        this.scrub = new ScrubJob(network, local, reader, queue, throttle, cursor);
+        this.scrub = new ScrubJob(network, reader, queue, throttle, cursor);
     }
 
     /** Returns the jobs. */

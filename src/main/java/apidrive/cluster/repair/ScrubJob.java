@@ -10,39 +10,51 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import apidrive.chunk.ChunkStore;
 import apidrive.chunk.GetResult;
-import apidrive.chunk.InventoryEntry;
-import apidrive.chunk.LocalChunks;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.cluster.replication.replica.HealQueue;
 import apidrive.common.batch.Throttle;
 import apidrive.common.job.Job;
 import apidrive.common.job.Progress;
 import apidrive.common.wire.ChunkId;
-import apidrive.common.wire.IdPrefix;
+import com.google.common.collect.Lists;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Reads every chunk and verifies its bytes, all of them within {@link #PASS}. Damaged chunks are added to the heal
- * queue, so that this node fetches them again. The position is saved in the database. One step is a few chunks.
+ * queue, so that this node fetches them again. The position is saved in the database. One step is one
+ * {@link Batch}.
  */
 public final class ScrubJob implements Job {
     /** The length of a pass. It is shorter than the promised 30 days, so the node may be off for some days. */
     static final Duration PASS = Duration.ofDays(21);
     private static final Logger LOG = LoggerFactory.getLogger(ScrubJob.class);
-    private static final int BATCH = ChunkStore.MAX_GET;
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
-    /** The position of a pass: the last chunk that was read, and when the pass began. */
-    public record Position(ChunkId after, Instant began) {
+    /** The position of a pass: the next page of a table, when the pass began, and whether it has read all tables. */
+    public record Position(String table, long page, Instant began, boolean isFinished) {
+        static Position start(Instant began) {
+            return new Position("", 0, began, false);
+        }
+
+        private Position finished() {
+            return new Position(table, page, began, true);
+        }
     }
 
-    /** Saves the position, so that a pass continues after a restart. */
+    /** Chunks that lie together, possibly none; the position after them; and its share of the pass, from 0 to 1. */
+    public record Batch(List<ChunkId> ids, Position reached, double fraction) {
+    }
+
+    /** Finds the next chunks on the disk, and saves the position, so that a pass continues after a restart. */
     public interface Cursor {
         /** Returns the saved position; empty before the first pass. */
         Optional<Position> read();
 
         void write(Position position);
+
+        /** Returns the chunks that follow a position; empty at the end of a pass. */
+        Optional<Batch> next(Position position);
     }
 
     /** Reads chunks from the database without a cache, and marks damaged ones, like {@link ChunkStore#get}. */
@@ -51,7 +63,6 @@ public final class ScrubJob implements Job {
     }
 
     private final ClusterView network;
-    private final LocalChunks local;
     private final Reader reader;
     private final HealQueue queue;
     private final Throttle throttle;
@@ -61,10 +72,8 @@ public final class ScrubJob implements Job {
     private volatile boolean isRequested;
     private volatile Optional<Progress> progress = Optional.empty();
 
-    public ScrubJob(ClusterView network, LocalChunks local, Reader reader, HealQueue queue, Throttle throttle,
-            Cursor cursor) {
+    public ScrubJob(ClusterView network, Reader reader, HealQueue queue, Throttle throttle, Cursor cursor) {
         this.network = network;
-        this.local = local;
         this.reader = reader;
         this.queue = queue;
         this.throttle = throttle;
@@ -84,7 +93,7 @@ public final class ScrubJob implements Job {
     /** Begins a new pass now, as fast as the throttle allows. */
     public void requestPass() {
         isRequested = true;
-        cursor.write(new Position(ChunkId.LOWEST, Instant.EPOCH));
+        cursor.write(Position.start(Instant.EPOCH));
     }
 
     /** Returns how many chunks were checked since the start. */
@@ -108,19 +117,24 @@ public final class ScrubJob implements Job {
         if (!pause.isZero()) {
             return pause;
         }
-        Position position = cursor.read().filter(saved -> !saved.began().isAfter(now))
-                .orElse(new Position(ChunkId.LOWEST, now));
-        if (position.began().equals(Instant.EPOCH)) {
-            position = new Position(ChunkId.LOWEST, now);
+        Position position = cursor.read().filter(saved -> isCurrent(saved, now)).orElse(Position.start(now));
+        if (position.isFinished()) {
+            return MAX_WAIT;
         }
-        List<InventoryEntry> page = local.inventory().list(List.of(IdPrefix.ALL), position.after(), BATCH, now);
-        if (page.isEmpty()) {
-            return finishPass(position, now);
+        Optional<Batch> batch = cursor.next(position);
+        if (batch.isEmpty()) {
+            finishPass(position);
+            return Duration.ZERO;
         }
-        check(page.stream().map(InventoryEntry::id).toList(), now);
-        Position reached = new Position(page.get(page.size() - 1).id(), position.began());
-        cursor.write(reached);
-        return pace(reached, now);
+        Lists.partition(batch.get().ids(), ChunkStore.MAX_GET).forEach(ids -> check(ids, now));
+        cursor.write(batch.get().reached());
+        return pace(batch.get(), now);
+    }
+
+    /** False if a new pass was requested or is due, or if the clock was set back. */
+    private static boolean isCurrent(Position saved, Instant now) {
+        boolean isNextDue = saved.isFinished() && !now.isBefore(saved.began().plus(PASS));
+        return !isNextDue && !saved.began().equals(Instant.EPOCH) && !saved.began().isAfter(now);
     }
 
     private void check(List<ChunkId> ids, Instant now) {
@@ -130,41 +144,32 @@ public final class ScrubJob implements Job {
         List<HealQueue.Hint> broken = ids.stream()
                 .filter(id -> read.containsKey(id) && read.get(id).refusal().isPresent())
                 .map(id -> new HealQueue.Hint(id, network.self(), Set.of())).toList();
-        local.inventory().markVerified(intact, now);
         if (!broken.isEmpty()) {
             queue.add(broken, now);
             LOG.error("The scrub found damaged chunks count={}; the view apidrive_view.chunks shows them by "
                     + "damaged_at", broken.size());
         }
-        checked.addAndGet(ids.size());
+        checked.addAndGet(read.size());
         damaged.addAndGet(broken.size());
         throttle.consume(intact.stream().mapToLong(id -> read.get(id).stored().chunk().size()).sum(), now);
     }
 
-    private Duration finishPass(Position position, Instant now) {
+    private void finishPass(Position position) {
         isRequested = false;
         progress = Optional.empty();
-        Instant next = position.began().plus(PASS);
-        if (!now.isBefore(next)) {
-            LOG.info("scrub begins a new pass, the last began at {}", position.began());
-            cursor.write(new Position(ChunkId.LOWEST, now));
-            return Duration.ZERO;
-        }
-        return MAX_WAIT;
+        cursor.write(position.finished());
+        LOG.info("scrub finished a pass began={}", position.began());
     }
 
-    /**
-     * Returns how long to wait so that the pass does not get ahead of schedule. Ids are uniformly distributed, so the
-     * last id shows what fraction is done.
-     */
-    private Duration pace(Position reached, Instant now) {
-        double fraction = (reached.after().uuid().getMostSignificantBits() >>> 1) / (double) Long.MAX_VALUE;
+    /** Returns how long to wait so that the pass does not get ahead of schedule. */
+    private Duration pace(Batch batch, Instant now) {
+        double fraction = batch.fraction();
         progress = Optional.of(new Progress(Math.round(fraction * 100), 100, "percent"));
         if (isRequested) {
             return Duration.ZERO;
         }
         Duration due = Duration.ofMillis(Math.round(PASS.toMillis() * fraction));
-        Duration ahead = due.minus(Duration.between(reached.began(), now));
+        Duration ahead = due.minus(Duration.between(batch.reached().began(), now));
         if (ahead.isNegative()) {
             return Duration.ZERO;
         }

@@ -89,14 +89,4 @@ class PostgresInventoryTest extends InventoryContract {
         assertThat(inventory()
                 .release(List.of(new InventoryEntry(chunk("hurt").id(), 3, sound.leasedUntil())))).isEqualTo(1);
     }
-
-    @Test
-    void records_when_a_chunk_was_verified() {
-        store.put(puts(chunk("read"), chunk("unread")), MONTH.from(NOON));
-        inventory().markVerified(List.of(chunk("read").id()), NOON.plusSeconds(5));
-
-        assertThat(database.number("SELECT extract(epoch FROM max(checked_at)) FROM apidrive.chunk"))
-                .isEqualTo(NOON.plusSeconds(5).getEpochSecond());
-        assertThat(database.number("SELECT count(checked_at) FROM apidrive.chunk")).isEqualTo(1);
-    }
 }

@@ -101,7 +101,7 @@ final class NodeProcess {
         }, node);
         this.sync = new SyncJob(view, peers, own, queue, lease, random);
         this.handoff = new HandoffJob(view, peers, own, queue);
-        this.scrub = new ScrubJob(view, own, (ids, now) -> disk.get(ids, now), queue, throttle,
+        this.scrub = new ScrubJob(view, (ids, now) -> disk.get(ids, now), queue, throttle,
                 crashable(ScrubJob.Cursor.class, disk));
         HealJob heal = new HealJob(view, peers, own, queue, lease, throttle);
         this.jobs = new ArrayList<>(List.of(sync, heal, handoff, scrub, writer.hintAckJob(),

@@ -162,11 +162,6 @@ final class ProcessDisk implements LocalChunks {
         }
 
         @Override
-        public void markVerified(Collection<ChunkId> ids, Instant now) {
-            process.requireRunning();
-        }
-
-        @Override
         public void merge(Collection<InventoryEntry> leases, Instant now) {
             process.requireRunning();
             disk.chunks.merge(disk.intact(List.copyOf(leases)), now);

@@ -34,6 +34,7 @@ import apidrive.common.wire.NodeId;
  */
 final class SimulatedDisk implements ScrubJob.Cursor {
     private static final int ALL = 10_000;
+    private static final int PAGE_BITS = 2;
     private static final ChunkId BEFORE_ALL = new ChunkId(new UUID(0, 0));
 
     final MemoryChunkStore chunks;
@@ -140,5 +141,19 @@ final class SimulatedDisk implements ScrubJob.Cursor {
     @Override
     public void write(ScrubJob.Position reached) {
         place = Optional.of(reached);
+    }
+
+    /** The disk has one table, with a page for each prefix of the ids. */
+    @Override
+    public Optional<ScrubJob.Batch> next(ScrubJob.Position position) {
+        int pages = 1 << PAGE_BITS;
+        if (position.page() == pages) {
+            return Optional.empty();
+        }
+        List<InventoryEntry> page = intact(
+                chunks.list(List.of(new IdPrefix(PAGE_BITS, position.page())), BEFORE_ALL, ALL, position.began()));
+        ScrubJob.Position reached = new ScrubJob.Position("", position.page() + 1, position.began(), false);
+        return Optional.of(new ScrubJob.Batch(page.stream().map(InventoryEntry::id).toList(), reached,
+                (double) reached.page() / pages));
     }
 }

@@ -34,7 +34,7 @@ public final class ChunkTable {
      *
      * @param leasedUntil     end of its lease; empty if it has none, or it has expired
      * @param damagedAt       when its bytes failed verification; empty if they are intact
-     * @param checkedAt       when its bytes last passed verification; empty until they are first read
+     * @param checkedAt       its bytes passed verification at this time or later; empty if that is not known
      * @param expiryPartition the expiry partition that contains its bytes
      * @param isPinned        whether a file or object contains it
      * @param isBlocked       whether an administrator blocked it
