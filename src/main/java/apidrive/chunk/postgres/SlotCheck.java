@@ -1,6 +1,7 @@
 package apidrive.chunk.postgres;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -11,22 +12,42 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 
 /**
- * Checks that the counts in {@code slot_shard} match the chunks and pieces. One statement reads all from the same
- * snapshot, so writes can continue; it takes about a third of a second for a million chunks. Only a repair waits for
- * running writes and blocks new ones.
+ * Checks that the counts in {@code slot_shard} match the chunks and pieces. The sums are equal only within one
+ * snapshot, so the check is a single page, which reads one cursor in many short statements. Writes continue
+ * meanwhile, also during a repair: they change both sides alike, so the difference stays the same.
  */
 public final class SlotCheck implements Check {
-    private static final String COUNT = """
-            SELECT counted.room, counted.bytes, kept.chunks, kept.room + pieces.room, kept.bytes + pieces.bytes
-              FROM (SELECT COALESCE(sum(room), 0)::bigint AS room, COALESCE(sum(bytes), 0)::bigint AS bytes
-                      FROM apidrive.slot_shard) AS counted
-             CROSS JOIN (SELECT count(*) AS chunks, COALESCE(sum(size), 0) AS bytes,
-                                COALESCE(sum(apidrive.chunk_room(expiry_partition, size)), 0) AS room
-                           FROM apidrive.chunk) AS kept
-             CROSS JOIN (SELECT COALESCE(sum(apidrive.room(size)), 0) AS room, COALESCE(sum(size), 0) AS bytes
-                           FROM apidrive.piece_data) AS pieces""";
+    private static final long REPAIR_LOCK = 0x61_70_69_64_72_69_76_03L;  // any number that no other advisory lock uses
 
-    private record Count(long countedRoom, long countedBytes, long chunks, long room, long bytes) {
+    private static final String LOCK = "SELECT pg_advisory_xact_lock(?)";
+    private static final String DECLARE = """
+            DECLARE sizes NO SCROLL CURSOR FOR
+            SELECT true AS is_counter, 0 AS chunks, room, bytes FROM apidrive.slot_shard
+             UNION ALL SELECT false, 1, apidrive.chunk_room(expiry_partition, size), size FROM apidrive.chunk
+             UNION ALL SELECT false, 0, apidrive.room(size), size FROM apidrive.piece_data""";
+    private static final String FETCH = "FETCH 10000 FROM sizes";
+
+    /** The sums of the rows that were fetched so far. */
+    private static final class Count {
+        private long rows;
+        private long countedRoom;
+        private long countedBytes;
+        private long chunks;
+        private long room;
+        private long bytes;
+
+        private void add(ResultSet row) throws SQLException {
+            rows++;
+            if (row.getBoolean(1)) {
+                countedRoom += row.getLong(3);
+                countedBytes += row.getLong(4);
+            } else {
+                chunks += row.getInt(2);
+                room += row.getLong(3);
+                bytes += row.getLong(4);
+            }
+        }
+
         private boolean isEqual() {
             return countedRoom == room && countedBytes == bytes;
         }
@@ -40,25 +61,31 @@ public final class SlotCheck implements Check {
 
     @Override
     public Page check(String after) {
-        Count count = database.autocommit(SlotCheck::count);
+        Count count = database.inTransaction(SlotCheck::count);
         List<Finding> findings = count.isEqual() ? List.of()
                 : List.of(new Finding(Finding.Kind.SLOT_COUNT_MISMATCH, "slots",
-                count.countedBytes() + " bytes in room for " + count.countedRoom() + " are counted, but chunks and "
-                + "pieces have " + count.bytes() + " bytes in room for " + count.room(), Optional.of(this::repair)));
-        return new Page(count.chunks(), findings, Optional.empty());
+                count.countedBytes + " bytes in room for " + count.countedRoom + " are counted, but chunks and "
+                + "pieces have " + count.bytes + " bytes in room for " + count.room, Optional.of(this::repair)));
+        return new Page(count.chunks, findings, Optional.empty());
     }
 
+    /** Repairs take turns, and each counts again, so that no difference is subtracted twice. */
     private void repair() {
         database.run(connection -> {
-            SlotCounter.lockExclusively(connection);
+            Sql.run(connection, LOCK, REPAIR_LOCK);
             Count count = count(connection);
-            SlotCounter.free(connection, count.countedRoom() - count.room(), count.countedBytes() - count.bytes());
+            SlotCounter.free(connection, count.countedRoom - count.room, count.countedBytes - count.bytes);
         });
     }
 
     private static Count count(Connection connection) throws SQLException {
-        return Sql.first(connection, COUNT, row ->
-                new Count(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5)))
-                .orElseThrow();
+        Sql.run(connection, DECLARE);
+        Count count = new Count();
+        long before;
+        do {
+            before = count.rows;
+            Sql.each(connection, FETCH, count::add);
+        } while (count.rows > before);
+        return count;
     }
 }

@@ -58,7 +58,7 @@ public final class SlotCounter {
      * count, so that this transaction is sure to find one.
      */
     long acquireExclusive(Connection connection) throws SQLException {
-        lockExclusively(connection);
+        Sql.run(connection, LOCK_EXCLUSIVE, LOCK);
         claim(connection);
         return Math.max(0, total * Chunk.MAX_BYTES - used(connection));
     }
@@ -103,10 +103,5 @@ public final class SlotCounter {
 
     private static void change(Connection connection, long room, long bytes) throws SQLException {
         Sql.run(connection, ADD, room, bytes, claim(connection));
-    }
-
-    /** Waits for all other transactions that add chunks, and blocks new ones until this transaction ends. */
-    static void lockExclusively(Connection connection) throws SQLException {
-        Sql.run(connection, LOCK_EXCLUSIVE, LOCK);
     }
 }

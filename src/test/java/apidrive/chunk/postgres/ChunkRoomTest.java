@@ -7,16 +7,21 @@ import static apidrive.chunk.ChunkStoreContract.get;
 import static apidrive.chunk.ChunkStoreContract.puts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import apidrive.chunk.ChunkStore;
 import apidrive.chunk.Put;
 import apidrive.chunk.Slots;
+import apidrive.common.fsck.Check;
+import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
@@ -92,6 +97,26 @@ class ChunkRoomTest {
         store.put(List.of(PINNED), MONTH.from(NOON));
 
         assertRoom(Slots.room(SMALL.size()));
+    }
+
+    @Test
+    void a_wrong_count_of_many_chunks_is_repaired_once_while_a_write_runs() throws SQLException {
+        tenant.execute("""
+                INSERT INTO apidrive.chunk (id, stored_at, leased_until, expiry_partition, size, digest)
+                SELECT gen_random_uuid(), now(), now(), 0, 1, sha256('x') FROM generate_series(1, 25000)""");
+        Check.Page page = new SlotCheck(database).check("");
+        Runnable repair = page.findings().get(0).repair().orElseThrow();
+
+        try (Connection writer = tenant.runner().getConnection()) {
+            writer.setAutoCommit(false);
+            new SlotCounter(100_000).tryAdd(writer, 1);
+            Stream.generate(() -> CompletableFuture.runAsync(repair, task -> Threads.start("repair", task))).limit(3)
+                    .toList().forEach(CompletableFuture::join);
+            writer.rollback();
+        }
+
+        assertThat(page.checked()).isEqualTo(25_000);
+        assertRoom(25_000 * Slots.room(1));
     }
 
     /** The second file fills the pages of PostgreSQL worst, and has the longest names. */
