@@ -37,7 +37,7 @@ final class SummaryQuery {
                      UNION ALL
                     SELECT apidrive.id_prefix(id), copies, -1, uuid_hash_extended(id, pins) FROM apidrive.chunk
                      WHERE NOT is_pinned AND leased_until <= ? AND damaged_at IS NULL
-                       AND (expiry_partition = 0 OR expiry_partition = ANY (ARRAY(
+                       AND (expiry_partition <= 0 OR expiry_partition = ANY (ARRAY(
                             SELECT expiry_partition FROM apidrive.expiry_partition WHERE starts_at <= ?)))) AS parts
              GROUP BY 1, 2
             HAVING sum(chunks) > 0""";
