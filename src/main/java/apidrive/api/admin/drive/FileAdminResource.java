@@ -1,15 +1,18 @@
 package apidrive.api.admin.drive;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
 import apidrive.api.admin.AuditedActions;
-import apidrive.api.admin.CachedQuery;
 import apidrive.api.admin.QueryParameters;
 import apidrive.api.files.FileDocuments;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Page;
+import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.identity.Audit;
@@ -33,22 +36,23 @@ import jakarta.ws.rs.core.Context;
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
 public final class FileAdminResource {
-    private static final String NAMES = "SELECT name FROM directory.space ORDER BY name";
-    private static final String USAGE = "SELECT name, files, bytes, in_trash FROM apidrive_view.spaces ORDER BY name";
-    private static final String LEDGER = """
-            SELECT name, quota, current_bytes, deleted_bytes, files, (SELECT max_files FROM directory.policy)
-              FROM directory.space, directory.balance('space ' || space)""";
-
-    private record Usage(String name, long files, long bytes, long inTrash) {
-    }
-
-    private record Balance(String name, Long quota, long used, long deleted, long fileCount, long maxFiles) {
-    }
+    private static final String NAMES = "SELECT name FROM directory.space WHERE name > ? ORDER BY name LIMIT ?";
+    /** Reads only sums that are kept: the ledger, and the totals of the top folder and the trash. */
+    private static final String USAGE = """
+            SELECT name, quota, balance.*, (SELECT max_files FROM directory.policy) AS max_files, counted.*
+              FROM (SELECT * FROM directory.space WHERE name > ? ORDER BY name LIMIT ?) AS page,
+                   directory.balance('space ' || space),
+                   LATERAL (SELECT sum(files) FILTER (WHERE key = '/') AS live_files,
+                                   sum(files) FILTER (WHERE key = 'trash/') AS trashed_files
+                              FROM directory.entry, LATERAL (SELECT files FROM directory.total
+                                                              WHERE space = page.space AND entry = entry.entry
+                                                              LIMIT 1) AS below
+                             WHERE space = page.space AND parent IS NULL) AS counted
+             ORDER BY name""";
 
     private final Database database;
     private final Directory directory;
     private final Listing listing;
-    private final CachedQuery<List<Usage>> usage;
     private final AuditedActions actions;
 
     /** {@code database} is the directory's database. */
@@ -56,7 +60,6 @@ public final class FileAdminResource {
         this.database = database;
         this.directory = directory;
         this.listing = listing;
-        this.usage = new CachedQuery<>(this::countFiles);
         this.actions = new AuditedActions(audit);
     }
 
@@ -64,23 +67,14 @@ public final class FileAdminResource {
     @GET
     @Path("files")
     public Document spaces() {
-        return new Document().with("Spaces", database.rows(NAMES, row -> row.getString(1)));
+        return new Document().with("Spaces", inPages(NAMES, row -> row.getString(1), name -> name));
     }
 
-    /** Returns the files, bytes and quota of each space. In a large directory the counts may be minutes old. */
+    /** Returns the files, bytes and quota of each space. The counts of files may be a few seconds old. */
     @GET
     @Path("spaces")
     public List<Document> usage() {
-        Map<String, Balance> all = database.rows(LEDGER, row -> new Balance(row.getString(1),
-                row.getObject(2, Long.class), row.getLong(3), row.getLong(4), row.getLong(5), row.getLong(6)))
-                .stream().collect(Collectors.toMap(Balance::name, balance -> balance));
-        return usage.result().stream().filter(space -> all.containsKey(space.name())).map(space -> {
-            Balance balance = all.get(space.name());
-            return new Document().with("Name", space.name()).with("Files", space.files()).with("Bytes", space.bytes())
-                    .with("InTrash", space.inTrash()).with("Quota", balance.quota()).with("Used", balance.used())
-                    .with("Deleted", balance.deleted()).with("FileCount", balance.fileCount())
-                    .with("MaxFiles", balance.maxFiles());
-        }).toList();
+        return inPages(USAGE, FileAdminResource::describe, space -> space.text("Name").orElseThrow());
     }
 
     /** Returns a page of the folder {@code path}. An empty path is the top folder; other paths end in a slash. */
@@ -103,8 +97,19 @@ public final class FileAdminResource {
                 directory.delete(FilePath.parse(space, path), AccessFilter.admin(request), Precondition.NONE, true));
     }
 
-    private List<Usage> countFiles() {
-        return database.rows(USAGE,
-                row -> new Usage(row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4)));
+    /** Returns the rows of all spaces. {@code sql} takes the last name so far, and a limit. */
+    private <T> List<T> inPages(String sql, Sql.Reader<T> reader, Function<T, String> name) {
+        return Page.<T>stream(last -> database.inTransactionByIndex(connection -> {
+            PageBuilder<T> page = new PageBuilder<>(PageLimit.STREAMED, space -> PageLimit.bytes(name.apply(space)));
+            return page.read(connection, sql, reader, last.map(name).orElse(""), page.wanted());
+        })).toList();
+    }
+
+    private static Document describe(ResultSet space) throws SQLException {
+        return new Document().with("Name", space.getString("name")).with("Files", space.getLong("live_files"))
+                .with("Bytes", space.getLong("stored_bytes")).with("InTrash", space.getLong("trashed_files"))
+                .with("Quota", space.getObject("quota", Long.class)).with("Used", space.getLong("current_bytes"))
+                .with("Deleted", space.getLong("deleted_bytes")).with("FileCount", space.getLong("files"))
+                .with("MaxFiles", space.getLong("max_files"));
     }
 }
