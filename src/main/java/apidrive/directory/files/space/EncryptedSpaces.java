@@ -43,9 +43,8 @@ public final class EncryptedSpaces {
               LEFT JOIN directory.account_key ON account_key.account = person.account
               LEFT JOIN directory.space_key ON space_key.space = space.space AND space_key.account = person.account
              WHERE space.space = ? ORDER BY person.name""";
-    private static final String IS_IN_USE = """
-            SELECT EXISTS (SELECT FROM directory.entry WHERE space = ? AND parent IS NOT NULL)
-                OR EXISTS (SELECT FROM directory.share WHERE space = ?)""";
+    private static final String IS_IN_USE =
+            "SELECT " + Spaces.HAS_ENTRIES.formatted("?") + " OR EXISTS (SELECT FROM directory.share WHERE space = ?)";
     private static final String START = "UPDATE directory.space SET key_id = ? WHERE space = ? AND key_id IS NULL";
     private static final String STOP = """
             WITH deleted AS (DELETE FROM directory.space_key WHERE space = ?)

@@ -26,6 +26,14 @@ import apidrive.directory.files.history.History;
  * transaction. Thread-safe.
  */
 public final class Spaces {
+    /**
+     * An SQL condition: the space with the number {@code %s} has a file or folder, also in its trash. With EXISTS, the
+     * planner would scan the table, and expect a match among the first rows.
+     */
+    public static final String HAS_ENTRIES = """
+            (SELECT true FROM directory.entry WHERE entry.space = %s AND parent IS NOT NULL
+              ORDER BY parent LIMIT 1) IS NOT NULL""";
+
     private static final String CREATE = """
             WITH created AS (
                 INSERT INTO directory.space (name, account, quota)
@@ -52,9 +60,8 @@ public final class Spaces {
                    (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete)
             SELECT space, entry, 'account ' || account, true, true, true, false, false, false FROM editors""";
     private static final String SET_OWNER = "UPDATE directory.space SET account = ? WHERE name = ?";
-    private static final String ANY_ENTRY = """
-            SELECT entry FROM directory.space JOIN directory.entry USING (space)
-             WHERE name = ? AND parent IS NOT NULL LIMIT 1""";
+    private static final String ANY_ENTRY =
+            "SELECT FROM directory.space WHERE name = ? AND " + HAS_ENTRIES.formatted("space.space");
     /** The peak keeps a lower quota from removing the history that the space has. */
     private static final String SET_QUOTA = """
             UPDATE directory.space

@@ -14,6 +14,7 @@ import apidrive.directory.base.identity.Account;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.origin.OriginKind;
 import apidrive.directory.base.origin.Origins;
+import apidrive.directory.files.space.Spaces;
 
 /** The key pairs with which accounts open encrypted spaces. Clients encrypt the private keys. Thread-safe. */
 public final class AccountKeys {
@@ -32,15 +33,14 @@ public final class AccountKeys {
              ORDER BY space FOR NO KEY UPDATE""";
     /** Another key counts only if a current member has accepted it, which proves that its envelope opens. */
     private static final String WITHOUT_OTHER_KEY = """
-            SELECT space.name,
-                   EXISTS (SELECT FROM directory.entry WHERE entry.space = own.space AND parent IS NOT NULL)
+            SELECT space.name, %s
               FROM directory.space_key AS own JOIN directory.space ON space.space = own.space
              WHERE own.account = ? AND NOT EXISTS (
                    SELECT FROM directory.space_key AS other
                      JOIN directory.membership ON member = other.account AND group_id = space.account
                      JOIN directory.account AS person ON person.account = other.account AND person.name = other.sender
                     WHERE other.space = own.space AND other.account <> own.account)
-             ORDER BY space.name""";
+             ORDER BY space.name""".formatted(Spaces.HAS_ENTRIES.formatted("own.space"));
     private static final String DELETE = "DELETE FROM directory.account_key WHERE account = ?";
     private static final String NAME = "SELECT name FROM directory.account WHERE account = ?";
 

@@ -13,9 +13,11 @@ import apidrive.directory.protocols.multipart.MultipartRows;
 
 /** Deletes the space of an account or group that goes away, with its unfinished uploads and its stores. */
 public final class SpaceDeletion {
+    /** The condition on the places is always true, and selects the index {@code place_by_end}. */
     private static final String DELETE = """
             WITH deleted AS (DELETE FROM directory.space WHERE name = ? RETURNING space),
-                 steps AS (DELETE FROM directory.rewind_step WHERE space = (SELECT space FROM deleted))
+                 steps AS (DELETE FROM directory.rewind_step WHERE space = (SELECT space FROM deleted)),
+                 places AS (DELETE FROM directory.place WHERE space = (SELECT space FROM deleted) AND since < until)
             DELETE FROM directory.entry WHERE space = (SELECT space FROM deleted) AND parent IS NULL""";
 
     private SpaceDeletion() {
