@@ -2,6 +2,7 @@ package apidrive.directory.files.history;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
@@ -17,8 +18,12 @@ public final class LogCleanupJob implements Job {
     static final Duration INTERVAL = Duration.ofHours(1);
 
     private static final Duration PAUSE = Duration.ofMillis(5);  // between batches, so that clients do not wait
+    static final int SPACES = 500;  // whose places one step checks
+    private static final String LAST_SPACE =
+            "SELECT space FROM directory.space WHERE space > ? ORDER BY space OFFSET ? LIMIT 1";
 
     private final Database database;
+    private int afterSpace;
 
     public LogCleanupJob(Database database) {
         this.database = database;
@@ -38,7 +43,19 @@ public final class LogCleanupJob implements Job {
     public Duration step(Instant now) {
         Instant guarded = database.autocommit(connection -> GuardedClock.read(connection, now));
         int changes = database.inTransactionByIndex(connection -> ChangeTable.deleteOld(connection, guarded, BATCH));
-        int places = database.inTransactionByIndex(connection -> Places.deleteExpired(connection, guarded, BATCH));
-        return Math.max(changes, places) == BATCH ? PAUSE : INTERVAL;
+        boolean hasMorePlaces = deletePlaces(guarded);
+        return changes == BATCH || hasMorePlaces ? PAUSE : INTERVAL;
+    }
+
+    /** Deletes a batch in the current page of spaces. Returns false when the last page is done. */
+    private boolean deletePlaces(Instant now) {
+        Optional<Integer> last = database.first(LAST_SPACE, row -> row.getInt(1), afterSpace, SPACES - 1);
+        int places = database.inTransactionByIndex(connection ->
+                Places.deleteExpired(connection, now, afterSpace, last.orElse(Integer.MAX_VALUE), BATCH));
+        if (places == BATCH) {
+            return true;
+        }
+        afterSpace = last.orElse(0);
+        return last.isPresent();
     }
 }

@@ -33,10 +33,12 @@ public final class Places {
     private static final String IS_OF_BUCKET = """
             right(place.key, 1) = '/' AND place.parent = (
                 SELECT entry FROM directory.entry WHERE space = place.space AND parent IS NULL AND key = '/')""";
+    /** {@code since < until} is always true, and selects the index {@code place_by_end}. */
     private static final String FORGET = """
-            WITH deleted AS (DELETE FROM directory.place WHERE space = ? AND NOT (%1$s))
+            WITH deleted AS (DELETE FROM directory.place WHERE space = ? AND since < until AND NOT (%1$s))
             UPDATE directory.place SET since = until - interval '1 microsecond'
-             WHERE space = ? AND since < until - interval '1 microsecond' AND %1$s""".formatted(IS_OF_BUCKET);
+             WHERE space = ? AND since < until AND since < until - interval '1 microsecond' AND %1$s"""
+            .formatted(IS_OF_BUCKET);
     private static final String DELETE_EXPIRED = """
             WITH expired AS (
                 DELETE FROM directory.place WHERE ctid = ANY (ARRAY(
@@ -46,7 +48,7 @@ public final class Places {
                            AND until <= ?::timestamptz - make_interval(days => history_days)
                            AND (until <= ?::timestamptz - make_interval(days => most_days) OR NOT (%s))
                          ORDER BY until) AS old
-                     LIMIT ?))
+                     WHERE space > ? AND space <= ? LIMIT ?))
                 RETURNING space, until),
             shortened AS (
                 UPDATE directory.space SET history_since = GREATEST(history_since, until)
@@ -70,9 +72,10 @@ public final class Places {
 
     /**
      * Deletes up to {@code limit} places that were left before their space's history begins; returns how many. Those
-     * of buckets stay for the longest history that the space has had.
+     * of buckets stay for the longest history that the space has had. Reads only the spaces with numbers above
+     * {@code after}, up to {@code last}.
      */
-    static int deleteExpired(Connection connection, Instant now, int limit) throws SQLException {
-        return Sql.first(connection, DELETE_EXPIRED, row -> row.getInt(1), now, now, limit).orElseThrow();
+    static int deleteExpired(Connection connection, Instant now, int after, int last, int limit) throws SQLException {
+        return Sql.first(connection, DELETE_EXPIRED, row -> row.getInt(1), now, now, after, last, limit).orElseThrow();
     }
 }

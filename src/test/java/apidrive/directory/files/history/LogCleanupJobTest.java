@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 
+import apidrive.app.growth.DriveFill;
 import apidrive.directory.RowsOnly;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +38,19 @@ class LogCleanupJobTest extends RowsOnly {
         assertTwoBatches("SELECT count(*) FROM directory.place");
         assertThat(database.texts("SELECT name FROM directory.space WHERE history_since > now() - interval '32 days'"))
                 .containsExactly("ada");
+    }
+
+    @Test
+    void deletes_the_places_of_all_spaces_page_by_page() {
+        new DriveFill(database.superuser()).addAccounts("person-", 0, LogCleanupJob.SPACES);
+        database.execute("""
+                INSERT INTO directory.place (space, entry, parent, key, since, until)
+                SELECT space, 1, 0, 'a', '2000-01-01', '2000-01-02' FROM directory.space""");
+
+        assertThat(job.step(directory.now())).isLessThan(INTERVAL);
+        assertThat(database.number("SELECT count(*) FROM directory.place")).isPositive();
+        assertThat(job.step(directory.now())).isEqualTo(INTERVAL);
+        assertThat(database.number("SELECT count(*) FROM directory.place")).isZero();
     }
 
     @Test
