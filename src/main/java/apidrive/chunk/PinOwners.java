@@ -13,6 +13,12 @@ public interface PinOwners {
     /** Returns at most {@code limit} distinct pins above {@code after}, in PostgreSQL's sort order. */
     List<UUID> after(UUID after, int limit);
 
+    /** Returns what {@link #saveLastChecked} last saved; at first the UUID of zeros. */
+    UUID lastChecked();
+
+    /** Saves how far a check of the pins has come, so that it can go on after a restart. */
+    void saveLastChecked(UUID pin);
+
     /** Records that the owner of this pin is unreachable; returns when this was first recorded. */
     Instant markUnreachable(UUID pin, Instant now);
 

@@ -38,6 +38,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
     private final HealQueue heals;
     private final MemoryReleases releases;
     private final Map<Long, Instant> silentOwners = new HashMap<>();
+    private volatile UUID lastCheckedPin = new UUID(0, 0);
 
     public MemoryChunkStore(long slots) {
         this(slots, new MemoryHealQueue());
@@ -216,6 +217,16 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
                             .filter(pin -> pin.compareTo(new ChunkId(after)) > 0).limit(limit)
                             .map(ChunkId::uuid).toList();
                 }
+            }
+
+            @Override
+            public UUID lastChecked() {
+                return lastCheckedPin;
+            }
+
+            @Override
+            public void saveLastChecked(UUID pin) {
+                lastCheckedPin = pin;
             }
 
             @Override

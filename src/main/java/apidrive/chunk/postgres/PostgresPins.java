@@ -27,6 +27,8 @@ public final class PostgresPins implements PinOwners {
                  WHERE page.pin IS NOT NULL AND place < ?)
             SELECT pin FROM page WHERE pin IS NOT NULL ORDER BY pin""";
 
+    private static final String LAST_CHECKED = "SELECT last_checked_pin FROM apidrive.node";
+    private static final String SAVE_LAST_CHECKED = "UPDATE apidrive.node SET last_checked_pin = ?";
     private static final String MARK_UNREACHABLE =
             "INSERT INTO apidrive.unreachable_owner (owner, since) VALUES (?, ?) ON CONFLICT DO NOTHING";
     private static final String UNREACHABLE_SINCE = "SELECT since FROM apidrive.unreachable_owner WHERE owner = ?";
@@ -48,6 +50,16 @@ public final class PostgresPins implements PinOwners {
     @Override
     public List<UUID> after(UUID after, int limit) {
         return database.inTransactionByIndex(connection -> Sql.rows(connection, AFTER, Sql::uuid, after, limit));
+    }
+
+    @Override
+    public UUID lastChecked() {
+        return database.first(LAST_CHECKED, Sql::uuid).orElseThrow();
+    }
+
+    @Override
+    public void saveLastChecked(UUID pin) {
+        database.update(SAVE_LAST_CHECKED, pin);
     }
 
     @Override

@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * startup, when an owner becomes reachable again, and when a peer reports that an object is deleted. The pins of an
  * unreachable owner are kept, except in an open network, where any node can store chunks and leave: there those of
  * other drives are released after 60 days. All periods are measured in this node's running time.
+ *
+ * <p>A pass over millions of pins takes hours. If a restart or an outage interrupts it, the node finishes it before it
+ * begins the next one, so frequent interruptions leave no pin unchecked.
  */
 public final class PinCollectorJob implements Job {
     public static final Duration INTERVAL = Duration.ofDays(30);
@@ -34,7 +37,7 @@ public final class PinCollectorJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(PinCollectorJob.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);  // between pages of a few thousand pins
     static final Duration IDLE = Duration.ofSeconds(10);
-    private static final int MAX_ATTEMPTS = 3;  // per page; then the owner is skipped, and starts over next round
+    private static final int MAX_ATTEMPTS = 3;  // per page; then the owner is skipped until the next round
 
     private final ClusterView network;
     private final ReplicaStores peers;
@@ -44,6 +47,7 @@ public final class PinCollectorJob implements Job {
     /** When each owner was last asked about all of its pins, by the first 8 bytes of its id. */
     private final Map<Long, Instant> checkedAt = new HashMap<>();
     private UUID after = PinId.LOWEST;
+    private boolean isResumed;  // whether the pass over the current owner's pins began before an interruption
     private int failures;  // consecutive failures of the current page
     private int turn;  // raised after each failure, so that the next attempt asks another node
 
@@ -69,13 +73,13 @@ public final class PinCollectorJob implements Job {
         return "Asks the directory whether the chunks here are still needed for its files and objects";
     }
 
-    /** Asks one owner about at most {@link ReplicaStore#MAX_IDS} pins. */
-    /** A pass over the pins may write nothing, and must not slow down. */
+    /** A pass over the pins must not slow down. */
     @Override
     public boolean maySleep() {
         return after.equals(PinId.LOWEST);
     }
 
+    /** Asks one owner about at most {@link ReplicaStore#MAX_IDS} pins. */
     @Override
     public Duration step(Instant now) {
         List<UUID> next = pins.after(after, 1);
@@ -97,6 +101,11 @@ public final class PinCollectorJob implements Job {
             after = PinId.last(first);
             return Duration.ZERO;
         }
+        if (after.getMostSignificantBits() != owner) {
+            UUID saved = pins.lastChecked();
+            isResumed = saved.getMostSignificantBits() == owner;
+            after = isResumed ? saved : after;
+        }
         after = collect(first, node, now);
         return PAUSE;
     }
@@ -111,7 +120,9 @@ public final class PinCollectorJob implements Job {
                 .filter(pin -> pin.getMostSignificantBits() == owner).toList();
         List<UUID> batch = page.subList(0, Math.min(page.size(), ReplicaStore.MAX_IDS));
         try {
-            node.ifPresentOrElse(server -> ask(server, batch), () -> releases.abandon(batch));
+            if (!batch.isEmpty()) {
+                node.ifPresentOrElse(server -> ask(server, batch), () -> releases.abandon(batch));
+            }
         } catch (ProblemException e) {
             turn++;
             LOG.debug("server {} did not say which pins are released: {}", node, e.problem().title());
@@ -120,9 +131,16 @@ public final class PinCollectorJob implements Job {
         }
         failures = 0;
         if (page.size() > batch.size()) {
-            return batch.get(batch.size() - 1);
+            UUID last = batch.get(batch.size() - 1);
+            pins.saveLastChecked(last);
+            return last;
         }
-        checkedAt.put(owner, now);
+        if (after.getMostSignificantBits() == owner) {
+            pins.saveLastChecked(PinId.LOWEST);
+        }
+        if (!isResumed) {
+            checkedAt.put(owner, now);
+        }
         return PinId.last(first);
     }
 

@@ -348,6 +348,15 @@ class PinsTest {
     }
 
     @Test
+    void remembers_the_last_checked_pin() {
+        assertThat(pins.lastChecked()).isEqualTo(new UUID(0, 0));
+
+        pins.saveLastChecked(ONE);
+
+        assertThat(pins.lastChecked()).isEqualTo(ONE);
+    }
+
+    @Test
     void a_chunk_stored_during_its_last_release_survives() throws Exception {
         ExecutorService executor = Executors.newFixedThreadPool(2);
         CyclicBarrier start = new CyclicBarrier(2);

@@ -151,6 +151,41 @@ class PinCollectorJobTest {
     }
 
     @Test
+    void reaches_the_last_pin_although_the_node_restarts_after_each_page() {
+        List<UUID> many = IntStream.range(3, 2 * ReplicaStore.MAX_IDS + 1).mapToObj(PinCollectorJobTest::pin).toList();
+        here.pin(Map.of(CHUNK.id(), Set.copyOf(many)));
+        release(many);
+
+        collector().step(NOON);
+        collector().step(NOON);
+
+        assertThat(released()).hasSize(many.size() + 1);
+    }
+
+    @Test
+    void checks_all_pins_again_after_it_has_finished_an_interrupted_pass() {
+        here.owners().saveLastChecked(KEPT);
+        network.unreachable.add(OWNER);
+        round(0);
+        network.unreachable.clear();
+        round(0);
+        round(0);
+        round(0);
+
+        assertThat(calls).isEqualTo(2);
+        assertThat(here.owners().lastChecked()).isEqualTo(PinId.LOWEST);
+    }
+
+    @Test
+    void starts_over_if_no_pin_follows_the_last_checked_one() {
+        here.owners().saveLastChecked(DELETED);
+        round(0);
+        round(0);
+
+        assertThat(released()).containsExactly(DELETED);
+    }
+
+    @Test
     void a_full_node_asks_its_own_directory_itself() {
         signers.put(SmallNetwork.SELF, Optional.of(DIRECTORY));
         round(0);

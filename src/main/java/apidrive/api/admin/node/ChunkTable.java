@@ -23,8 +23,8 @@ public final class ChunkTable {
     private static final String BLOCKS = """
             SELECT chunk, since, has_bytes FROM apidrive_view.blocks WHERE chunk > ? ORDER BY chunk LIMIT ?""";
     private static final String DAMAGED = """
-            SELECT count(*) FROM apidrive_view.chunks
-             WHERE damaged_at IS NOT NULL AND (is_pinned OR leased_until > now())
+            SELECT count(*) FROM apidrive.chunk
+             WHERE damaged_at IS NOT NULL AND (is_pinned OR apidrive.real_time(leased_until) > now())
                AND NOT EXISTS (SELECT FROM apidrive_view.blocks WHERE blocks.chunk = id)""";
     private static final String CALENDAR =
             "SELECT day, chunks, bytes, room FROM apidrive_view.expiry_calendar ORDER BY day";
@@ -69,13 +69,13 @@ public final class ChunkTable {
                 Instants.instant(row, 2), row.getBoolean(3)), after.uuid(), limit);
     }
 
-    /** Returns the days on which leases end, in order. Reads every row, which takes about 300 ms per million. */
+    /** Returns the days on which leases end, in order. Reads the unpinned chunks: 300 ms per million. */
     public List<Day> calendar() {
         return database.rows(CALENDAR,
                 row -> new Day(row.getObject(1, LocalDate.class), row.getLong(2), row.getLong(3), row.getLong(4)));
     }
 
-    /** Counts the damaged chunks that are neither expired nor blocked. Reads every row. */
+    /** Counts the damaged chunks that are neither expired nor blocked. */
     public long countDamaged() {
         return database.first(DAMAGED, row -> row.getLong(1)).orElseThrow();
     }
