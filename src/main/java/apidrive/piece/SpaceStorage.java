@@ -63,7 +63,7 @@ public final class SpaceStorage {
         policies.requireStores(space, layout, caller);
     }
 
-    /** Scans the whole space, so a request must be a heavy one. */
+    /** Reads all pieces that the space has in failing stores, so a request must be a heavy one. */
     public StorageStatus status(String space, Caller caller) {
         return new StorageStatus(policy(space, caller), StorageReport.of(database, space, caller),
                 spaces.fewestCopies(space, network.defaultCopies()), network.servers().getAsInt(),

@@ -52,6 +52,25 @@ class PieceJobsIT {
     }
 
     @Test
+    void the_report_follows_each_change_of_the_policy_at_once() {
+        space = new SpaceWithStores(6);
+        space.put("small", SMALL);
+        space.put("large", bytes(MIB));
+        long all = MIB + SMALL.length;
+        assertThat(space.report().chunks()).isEqualTo(17);
+
+        space.setPolicy(new StoragePolicy(FOUR_PLUS_TWO, MIB, Duration.ZERO));
+        assertThat(space.report().waitingBytes()).isEqualTo(all);
+        space.pass(MINUTE);
+        assertThat(space.report()).extracting("waitingBytes", "movedBytes", "chunkBytes").containsExactly(0L, all, 0L);
+
+        space.setPolicy(new StoragePolicy(FOUR_PLUS_TWO, 0, Duration.ZERO));
+        assertThat(space.report().waitingBytes()).isEqualTo(SMALL.length);
+        space.delete("small");
+        assertThat(space.report().layouts()).containsExactly(FOUR_PLUS_TWO);
+    }
+
+    @Test
     void four_plus_two_takes_half_as_much_again_and_serves_any_range() {
         byte[] data = bytes(4 * MIB + 4_003);
         FileVersion file = moved(6, FOUR_PLUS_TWO, data);

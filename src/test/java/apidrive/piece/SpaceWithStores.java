@@ -147,6 +147,7 @@ final class SpaceWithStores implements AutoCloseable {
     }
 
     StorageReport report() {
+        database.assertExactLedger();
         return StorageReport.of(runner, NAME, CALLER);
     }
 

@@ -294,6 +294,13 @@ public final class TestDatabase implements AutoCloseable {
                  WHERE directory.balance(payer) <> CASE WHEN counted IS NULL
                        THEN (payer, 0, 0, 0, 0, 0)::directory.ledger
                        ELSE counted::text::directory.ledger END""")).isEmpty();
+        assertThat(texts("""
+                SELECT concat(counted, ' but the details have ', kept)
+                  FROM (SELECT found.* FROM (SELECT payer FROM directory.ledger_detail
+                                              UNION SELECT payer FROM directory.ledger_difference) AS payers,
+                                            directory.details(payer) AS found) AS kept
+                  FULL JOIN directory.recount_details() AS counted USING (payer, category, size_bits)
+                 WHERE kept::text IS DISTINCT FROM counted::text""")).isEmpty();
     }
 
     /** The first column of the first row, as superuser. */

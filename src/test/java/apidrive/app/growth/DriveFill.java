@@ -144,6 +144,12 @@ public final class DriveFill {
              GROUP BY space
                 ON CONFLICT (payer) DO UPDATE SET current_bytes = sums.current_bytes + excluded.current_bytes,
                    stored_bytes = sums.stored_bytes + excluded.stored_bytes, files = sums.files + excluded.files;
+            INSERT INTO directory.ledger_detail AS sums
+            SELECT 'space ' || space, CASE WHEN (model).inline IS NULL THEN 'object' ELSE 'inline' END,
+                   CASE WHEN (model).inline IS NULL THEN directory.size_bits(size) ELSE 0 END, sum(size * version),
+                   sum(directory.chunks_for(size) * version) FROM file GROUP BY 1, 2, 3
+                ON CONFLICT (payer, category, size_bits) DO UPDATE
+               SET bytes = sums.bytes + excluded.bytes, units = sums.units + excluded.units;
             INSERT INTO directory.total SELECT space, entry, parent, size, 1, 0, entry FROM file;
             WITH added (space, parent, bytes, files, entries) AS (
                 SELECT space, parent, sum(size), count(*), count(*) FROM file GROUP BY space, parent

@@ -71,7 +71,10 @@ public final class PieceSets {
                 HAVING NOT bool_or(key IS NOT NULL AND (is_damaged OR failing_since IS NOT NULL)))
                 AS complete""";
     private static final String ACTIVATE = """
-            UPDATE directory.piece_set SET state = 'active', size = ?, release_at = ?, due_at = NULL, error = NULL
+            UPDATE directory.piece_set AS own
+               SET state = 'active', size = ?, release_at = ?, due_at = NULL, error = NULL, plain_size = COALESCE(
+                       (SELECT size FROM directory.part WHERE pin = own.pin LIMIT 1),
+                       (SELECT size FROM directory.content WHERE content = own.pin LIMIT 1))
              WHERE space = ? AND piece_set = ? AND state = 'writing'""";
     /** The locks keep the chunks from being released, and the pieces from being replaced, before the commit. */
     private static final String SHARE = """
@@ -82,8 +85,9 @@ public final class PieceSets {
                         WHERE content = id AND space = source AND state = 'active' FOR SHARE) AS found),
             sets AS (
                 INSERT INTO directory.piece_set (space, piece_set, content, pin, root, size, location, data_pieces,
-                                                 parity_pieces, is_fixed, is_moved_in, state)
-                SELECT target, copy, content, pin, root, size, location, data_pieces, parity_pieces, false, true, state
+                                                 parity_pieces, is_fixed, is_moved_in, state, plain_size)
+                SELECT target, copy, content, pin, root, size, location, data_pieces, parity_pieces, false, true,
+                       state, plain_size
                   FROM given, locked WHERE release_at IS NULL)
             INSERT INTO directory.piece (space, piece_set, stripe, number, size, sha256, store, key, is_damaged,
                                         verified_at)

@@ -53,7 +53,6 @@ public final class Stores implements StoreSecrets {
     private static final String DRAIN_ALL = """
             UPDATE directory.store SET is_draining = true, space = NULL, name = 'store of a deleted space'
              WHERE space = (SELECT space FROM directory.space WHERE name = ?)""";
-    private static final String SIZE = "SELECT count(*), sum(size) FROM directory.piece WHERE store = ?";
     private static final String SECRETS =
             "SELECT secrets FROM directory.store WHERE store = ? AND secrets IS NOT NULL";
     private static final String SET_SECRETS = "UPDATE directory.store SET secrets = ? WHERE store = ?";
@@ -113,9 +112,9 @@ public final class Stores implements StoreSecrets {
 
     /** Returns the shared stores with the pieces of all spaces, in the order of their names. */
     public List<StorageReport.Share> shared(Caller caller) {
-        return list(Optional.empty(), caller).stream().map(store -> database.autocommit(connection ->
-                Sql.first(connection, SIZE, row -> new StorageReport.Share(store, row.getLong(1), row.getLong(2)),
-                        store.id()).orElseThrow())).toList();
+        List<Store> shared = list(Optional.empty(), caller);
+        StoredBytes stored = database.autocommit(connection -> StoredBytes.of(connection, StoredBytes.DRIVE));
+        return shared.stream().map(store -> StorageReport.Share.of(store, stored)).toList();
     }
 
     /** Returns a store of any space; empty if it is unknown. */

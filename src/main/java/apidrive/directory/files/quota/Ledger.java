@@ -58,7 +58,13 @@ public final class Ledger {
             WITH taken AS (
                 DELETE FROM directory.ledger_difference
                  WHERE ctid = ANY (ARRAY(SELECT ctid FROM directory.ledger_difference ORDER BY payer LIMIT ?))
-                RETURNING *)
+                RETURNING *),
+            details AS (
+                INSERT INTO directory.ledger_detail AS old (payer, category, size_bits, bytes, units)
+                SELECT payer, category, size_bits, sum(bytes), sum(units) FROM taken WHERE category IS NOT NULL
+                 GROUP BY 1, 2, 3 ORDER BY 1, 2, 3
+                    ON CONFLICT (payer, category, size_bits) DO UPDATE
+                   SET bytes = old.bytes + excluded.bytes, units = old.units + excluded.units)
             INSERT INTO directory.ledger AS old
                    (payer, current_bytes, stored_bytes, unfinished_bytes, deleted_bytes, files)
             SELECT payer, sum(current_bytes), sum(stored_bytes), sum(unfinished_bytes), sum(deleted_bytes), sum(files)
@@ -70,9 +76,14 @@ public final class Ledger {
                    deleted_bytes = old.deleted_bytes + excluded.deleted_bytes, files = old.files + excluded.files
             RETURNING payer, (current_bytes, stored_bytes, unfinished_bytes, deleted_bytes, files) = (0, 0, 0, 0, 0),
                       (SELECT count(*) FROM taken)""";
-    private static final String DELETE = "DELETE FROM directory.ledger WHERE payer = ANY (?)";
+    private static final String DELETE = """
+            WITH given (payers) AS (SELECT ?::text[]),
+            details AS (
+                DELETE FROM directory.ledger_detail USING given WHERE payer = ANY (payers) AND (bytes, units) = (0, 0))
+            DELETE FROM directory.ledger USING given WHERE payer = ANY (payers)""";
     private static final String RECOUNT = """
-            TRUNCATE directory.ledger, directory.ledger_difference;
+            TRUNCATE directory.ledger, directory.ledger_detail, directory.ledger_difference;
+            INSERT INTO directory.ledger_detail SELECT * FROM directory.recount_details();
             INSERT INTO directory.ledger (payer, current_bytes, stored_bytes, unfinished_bytes, deleted_bytes, files)
             SELECT * FROM directory.recount()""";
 

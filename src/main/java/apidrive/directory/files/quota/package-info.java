@@ -13,7 +13,8 @@
  *
  * <p>Writers append differences, mostly through triggers, and the job "fold" adds them to the payer's row. So only
  * writers with a quota wait for each other, and setting a quota counts nothing. The price is that moving a folder to
- * the trash or back reads the sizes of its files.
+ * the trash or back reads the sizes of its files. A difference can also say where the bytes are, and the fold then
+ * adds it to {@code ledger_detail}, from which the storage pages read.
  *
  * <p>The ledger has the stored bytes of a space, and not its history: copies share their bytes, so a writer cannot
  * tell cheaply whether only history still uses them. A price for each row of the directory was rejected, because
