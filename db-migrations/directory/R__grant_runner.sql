@@ -64,7 +64,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.object_pin, directory.upload T
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.ledger, directory.ledger_difference, directory.leased_chunks TO
       "${runner}";
 
-GRANT SELECT, INSERT, UPDATE, DELETE ON directory.ledger_detail TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.ledger_detail, directory.space_history TO "${runner}";
 
 GRANT SELECT, INSERT, DELETE ON directory.dtfc_switch TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.dtfc_tombstone, directory.dtfc_name, directory.hifadhi_instance TO

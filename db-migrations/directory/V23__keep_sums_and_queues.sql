@@ -159,3 +159,61 @@ COMMENT ON FUNCTION directory.recount_details() IS
     'Returns what ledger_detail should have. Reads all contents and pieces of the directory';
 
 INSERT INTO directory.ledger_detail SELECT * FROM directory.recount_details();
+
+-- The queue of the job "file-history". The fold of the ledger marks a space, so writers never touch its row.
+
+CREATE TABLE directory.space_history (
+    space        integer     NOT NULL PRIMARY KEY REFERENCES directory.space ON DELETE CASCADE,
+    is_changed   boolean     NOT NULL DEFAULT true,
+    expires_at   timestamptz,
+    due_at       timestamptz,
+    counted_at   timestamptz NOT NULL DEFAULT 'epoch',
+    took         interval    NOT NULL DEFAULT '0',
+    bytes        bigint      NOT NULL DEFAULT 0,
+    copied_bytes bigint      NOT NULL DEFAULT 0,
+    hidden_bytes bigint      NOT NULL DEFAULT 0
+) WITH (autovacuum_vacuum_scale_factor = 0.02);
+
+CREATE INDEX space_history_changed ON directory.space_history (space) WHERE is_changed;
+CREATE INDEX space_history_by_expiry ON directory.space_history (expires_at);
+CREATE INDEX space_history_by_due ON directory.space_history (due_at);
+CREATE INDEX space_history_by_size ON directory.space_history (bytes);
+
+COMMENT ON TABLE directory.space_history IS
+    'One row per private space that has been used: the last count of its history, and when the next work is due';
+COMMENT ON COLUMN directory.space_history.space IS 'Number of the space';
+COMMENT ON COLUMN directory.space_history.is_changed IS
+    'Whether the space has changed since expires_at and due_at were computed';
+COMMENT ON COLUMN directory.space_history.expires_at IS 'No version expires before this time; null: not yet computed';
+COMMENT ON COLUMN directory.space_history.due_at IS 'When the history is counted next; null: only after a change';
+COMMENT ON COLUMN directory.space_history.counted_at IS 'When the last count ended';
+COMMENT ON COLUMN directory.space_history.took IS 'How long the last count took';
+COMMENT ON COLUMN directory.space_history.bytes IS 'Size of the contents that only the history used';
+COMMENT ON COLUMN directory.space_history.copied_bytes IS
+    'Part of ledger.current_bytes that took no room, because copies share a content';
+COMMENT ON COLUMN directory.space_history.hidden_bytes IS
+    'Size of the files that S3 delete markers hid; they are in the folder of the trash, but are not history';
+
+CREATE FUNCTION directory.note_changed_history() RETURNS trigger
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET jit = off AS $$
+DECLARE
+    changed integer;
+BEGIN
+    IF TG_TABLE_NAME = 'space' THEN
+        changed := NEW.space;
+    ELSE
+        changed := substr(NEW.payer, length('space ') + 1);
+    END IF;
+    INSERT INTO directory.space_history AS noted (space)
+    SELECT space FROM directory.space WHERE space = changed AND account IS NOT NULL
+        ON CONFLICT (space) DO UPDATE SET is_changed = true WHERE NOT noted.is_changed;
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER note_changed_history AFTER INSERT OR UPDATE ON directory.ledger FOR EACH ROW
+    WHEN (NEW.payer LIKE 'space %') EXECUTE FUNCTION directory.note_changed_history();
+CREATE TRIGGER note_changed_history AFTER UPDATE OF quota, history_days ON directory.space FOR EACH ROW
+    EXECUTE FUNCTION directory.note_changed_history();
+
+INSERT INTO directory.space_history (space) SELECT space FROM directory.space WHERE account IS NOT NULL;

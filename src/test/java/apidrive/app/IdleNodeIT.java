@@ -25,6 +25,12 @@ class IdleNodeIT {
              WHERE datname = current_database() AND userid = '%s'::regrole""".formatted(TestDatabase.RUNNER);
     private static final String WRITES =
             "SELECT relname || ' ' || n_tup_ins + n_tup_upd + n_tup_del FROM pg_stat_user_tables";
+    /** Makes the next count of the history due now, and returns how much work is left before it has ended. */
+    private static final String HURRY_HISTORY = """
+            WITH hurried AS (
+                UPDATE directory.space_history SET due_at = 'epoch'
+                 WHERE is_changed OR due_at < now() + interval '30 minutes' RETURNING space)
+            SELECT (SELECT count(*) FROM hurried) + (SELECT count(*) FROM directory.ledger_difference)""";
 
     @Test
     void an_idle_node_is_quiet_until_the_next_upload() {
@@ -34,6 +40,7 @@ class IdleNodeIT {
             TestClient mara = invite(administrator(node), "mara");
             assertThat(mara.write(FILES + "mara/small.txt", "small")).isEqualTo(201);
             assertThat(mara.write(FILES + "mara/large.txt", "large ".repeat(50_000))).isEqualTo(201);
+            await().until(() -> database.number(HURRY_HISTORY) == 0);
             await().forever().until(node.activity()::isIdle);
             List<String> writesBefore = database.texts(WRITES);
             long beginNanos = System.nanoTime();

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -24,6 +25,10 @@ public final class PendingReleases {
                    payer = COALESCE(old.payer, excluded.payer), size = greatest(old.size, excluded.size)""";
     /** The first key is "pins"; the locks of spaces have one key, and never collide. */
     private static final String LOCK_SHARED_PINS = "SELECT pg_advisory_xact_lock(x'70696e73'::integer, 0)";
+    private static final String BYTES_AFTER = """
+            SELECT (array_agg(pin ORDER BY pin DESC))[1], sum(size)
+              FROM (SELECT pin, size FROM directory.pending_release WHERE pin > ? ORDER BY pin LIMIT 1000) AS page
+            HAVING count(*) > 0""";
     private static final String EXPEDITE = """
             UPDATE directory.pending_release SET due_at = (SELECT directory.guarded(?))
              WHERE due_at > (SELECT directory.guarded(?))""";
@@ -98,5 +103,18 @@ public final class PendingReleases {
     /** Makes all scheduled releases due now. */
     public static void expedite(Database directory, Instant now) {
         directory.update(EXPEDITE, now, now);
+    }
+
+    /** Returns the bytes that all pending releases will free. Reads them in pages. */
+    public static long bytes(Database directory) {
+        record Page(UUID last, long bytes) {
+        }
+        long sum = 0;
+        Optional<Page> page = Optional.of(new Page(new UUID(0, 0), 0));
+        while (page.isPresent()) {
+            sum += page.get().bytes();
+            page = directory.first(BYTES_AFTER, row -> new Page(Sql.uuid(row), row.getLong(2)), page.get().last());
+        }
+        return sum;
     }
 }

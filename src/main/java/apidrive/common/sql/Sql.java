@@ -108,11 +108,12 @@ public final class Sql {
     }
 
     /** Hands each row to {@code visitor}, and buffers 5,000 at a time. The connection must be in a transaction. */
-    public static void eachInBatches(Connection connection, String sql, Visitor visitor) throws SQLException {
+    public static void eachInBatches(Connection connection, String sql, Visitor visitor, Object... values)
+            throws SQLException {
         eachWhile(connection, sql, BATCHES, row -> {
             visitor.visit(row);
             return true;
-        });
+        }, values);
     }
 
     /** Returns all rows, converted by {@code reader}. */

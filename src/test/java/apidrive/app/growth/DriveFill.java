@@ -10,8 +10,9 @@ import apidrive.common.sql.Sql;
 
 /**
  * Fills a drive by SQL with the rows that real accounts and files have. The node may be running, but no client may
- * write meanwhile. Each call is one transaction, without the directory's triggers and foreign keys, and leaves no work
- * for the jobs. The caller analyzes the tables afterwards.
+ * write meanwhile. Each call is one transaction, without the directory's triggers and foreign keys, and leaves nothing
+ * to fold. The count of each history is due, that of the largest space first. The caller analyzes the tables
+ * afterwards.
  *
  * <p>A file whose number ends in 3 has an earlier version, and one whose number ends in 07 or 57 is in the trash. One
  * whose number ends in 0 has the bytes of the file {@link #MODEL} if its space has one. No other file can be read.
@@ -150,6 +151,8 @@ public final class DriveFill {
                    sum(directory.chunks_for(size) * version) FROM file GROUP BY 1, 2, 3
                 ON CONFLICT (payer, category, size_bits) DO UPDATE
                SET bytes = sums.bytes + excluded.bytes, units = sums.units + excluded.units;
+            INSERT INTO directory.space_history (space, due_at) SELECT space, to_timestamp(-count) FROM target
+                ON CONFLICT (space) DO UPDATE SET is_changed = true, due_at = excluded.due_at;
             INSERT INTO directory.total SELECT space, entry, parent, size, 1, 0, entry FROM file;
             WITH added (space, parent, bytes, files, entries) AS (
                 SELECT space, parent, sum(size), count(*), count(*) FROM file GROUP BY space, parent

@@ -3,11 +3,9 @@ package apidrive.directory.files.history;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
@@ -26,64 +24,28 @@ public final class History {
                  ELSE GREATEST(quota, CASE WHEN peak_until > %2$s THEN peak END) END"""
             .formatted(MIN_BUDGET, "(SELECT directory.guarded(now()))");
     /**
-     * Begins a statement whose parameters are the time (null: that of the database) and the name of a space. The table
-     * {@code kept} has the versions that have not expired, each current from {@code since} to {@code until}; the
-     * latter is null unless it is history. {@code item} is the item of the trash that contains it. The table
-     * {@code history} has the contents that only history uses.
-     * The planner never runs a FULL JOIN as a nested loop, which would be quadratic with old statistics.
+     * The bytes of the history by the ledger, as an expression on a row of {@code space}. It is exact unless files
+     * have been copied, or copies deleted, since the last count. It includes expired bytes until they are deleted.
      */
-    public static final String WITH_VERSIONS = """
-            WITH RECURSIVE chosen AS (
-                SELECT *, now - make_interval(days => history_days) AS horizon
-                  FROM directory.guarded(COALESCE(?::timestamptz, now())) AS given (now), directory.space
-                 WHERE name = ?),
-            trashed AS (
-                SELECT space, entry, entry AS item, deleted_at, ends_at FROM directory.trash
-                 WHERE space = (SELECT space FROM chosen) AND ends_at < '%s'
-                 UNION ALL
-                SELECT space, child.entry, item, deleted_at, ends_at FROM trashed, LATERAL (
-                    SELECT entry FROM directory.entry
-                     WHERE space = trashed.space AND parent = trashed.entry ORDER BY key OFFSET 0) AS child),
-            versions AS MATERIALIZED (
-                SELECT * FROM trashed FULL JOIN (
-                    SELECT content, size, found.* FROM directory.content AS bytes, LATERAL (
-                        SELECT entry, version, COALESCE(first_at, stored_at) AS since, retired_at
-                          FROM directory.version
-                         WHERE space = bytes.space AND content = bytes.content OFFSET 0) AS found
-                     WHERE space = (SELECT space FROM chosen)) AS stored USING (entry)),
-            kept AS (
-                SELECT entry, version, content, size, since, COALESCE(retired_at, deleted_at) AS until,
-                       item, deleted_at
-                  FROM versions, chosen
-                 WHERE content IS NOT NULL AND (ends_at <= now OR retired_at <= horizon) IS NOT TRUE),
-            history AS (
-                SELECT content, size, max(until - since) AS lifetime, max(until) AS last, count(item) > 0 AS is_trash
-                  FROM kept WHERE size > 0 GROUP BY content, size HAVING count(until) = count(*))
-            """.formatted(NO_END);
-    /** Replays the times of the versions, so it also finds a size that the space had between two measurements. */
-    private static final String MEASURE = WITH_VERSIONS + """
-            SELECT (SELECT sum(size) FROM history), peak.size, peak.until + (now - horizon)
-              FROM chosen LEFT JOIN LATERAL (
-                   SELECT sum(sum(step)) OVER (ORDER BY at) AS size,
-                          COALESCE(lead(at) OVER (ORDER BY at), now) AS until
-                     FROM kept, LATERAL (VALUES (since, size), (until, -size)) AS event (at, step)
-                    WHERE at IS NOT NULL AND quota IS NULL
-                    GROUP BY at ORDER BY 1 DESC, 2 DESC LIMIT 1) AS peak ON true""";
+    static final String ESTIMATE = """
+            (SELECT GREATEST(0, stored_bytes + LEAST(0, COALESCE(copied, 0) - current_bytes))
+               FROM directory.balance('space ' || space.space),
+                    (SELECT max(copied_bytes) FROM directory.space_history WHERE space = space.space)
+                    AS last (copied))""";
+    /** Takes the number of a space. The first steps of a rewind add to the history that its later ones need. */
+    static final String IS_REWINDING = "((SELECT done < steps FROM directory.rewind WHERE space = %s) IS TRUE)";
     /** Saved, because removing history also removes the evidence for the peak. */
     private static final String SAVE_PEAK = """
-            UPDATE directory.space SET peak = new.size, peak_until = new.until
-              FROM (SELECT ?::bigint, ?::timestamptz) AS new (size, until)
-             WHERE name = ? AND quota IS NULL
+            WITH new AS (
+                SELECT space, ?::bigint AS size,
+                       COALESCE(?::timestamptz, directory.guarded(?)) + make_interval(days => history_days) AS until
+                  FROM directory.space WHERE space = ?)
+            UPDATE directory.space SET peak = new.size, peak_until = new.until FROM new
+             WHERE space.space = new.space AND quota IS NULL
                AND (peak IS NULL OR peak_until <= directory.guarded(now())
                     OR (peak, peak_until) < (new.size, new.until))""";
-    private static final String BUDGET_OF = "SELECT %s FROM directory.space WHERE name = ?".formatted(BUDGET);
-    private static final String SURPLUS = WITH_VERSIONS + """
-            , ranked AS MATERIALIZED (
-                SELECT * FROM kept FULL JOIN (
-                    SELECT content, sum(size) OVER (ORDER BY lifetime DESC, last DESC, content) AS needed
-                      FROM history) AS sums USING (content))
-            SELECT entry, version, content, item, deleted_at FROM ranked
-             WHERE needed > ? ORDER BY needed DESC LIMIT ?""";
+    private static final String SIZE = "SELECT %s, %s FROM directory.space WHERE space = ? AND NOT %s"
+            .formatted(ESTIMATE, BUDGET, IS_REWINDING.formatted("space.space"));
     private static final String MARK_PARTIAL = """
             WITH ended AS (DELETE FROM directory.right WHERE space = ? AND entry = ?)
             UPDATE directory.trash SET is_partial = true WHERE space = ? AND entry = ? AND NOT is_partial""";
@@ -94,9 +56,6 @@ public final class History {
 
     /** A version of the history. The last two are null unless it is in the trash. */
     record Version(long entry, int number, UUID content, Long item, Instant deletedAt) {
-    }
-
-    private record Measured(long bytes, long peak, Optional<Instant> peakUntil) {
     }
 
     private History() {
@@ -133,22 +92,15 @@ public final class History {
         Sql.run(connection, MARK_PARTIAL, space, file, space, item);
     }
 
-    /** Reads all versions of the space, and updates its peak. Empty if the space has been deleted. */
-    static Optional<Size> measure(Connection connection, String space, Instant now) throws SQLException {
-        Measured found = Sql.first(connection, MEASURE,
-                row -> new Measured(row.getLong(1), row.getLong(2), Instants.nullable(row, 3)), now, space)
-                .orElse(new Measured(0, 0, Optional.empty()));
-        if (2 * found.peak() > MIN_BUDGET) {
-            Sql.run(connection, SAVE_PEAK, found.peak(), found.peakUntil().orElseThrow(), space);
-        }
-        return Sql.first(connection, BUDGET_OF, row -> new Size(found.bytes(), row.getLong(1)), space);
+    /** Returns the {@link #ESTIMATE} and the budget; empty if the space has been deleted, or is being rewound. */
+    static Optional<Size> estimate(Connection connection, int space) throws SQLException {
+        return Sql.first(connection, SIZE, row -> new Size(row.getLong(1), row.getLong(2)), space);
     }
 
-    /** Returns at most {@code limit} of the versions that must go so that {@code bytes} stay, in their order. */
-    static List<Version> surplus(Connection connection, String space, Instant now, long bytes, int limit)
-            throws SQLException {
-        return Sql.rows(connection, SURPLUS, row -> new Version(row.getLong(1), row.getInt(2),
-                row.getObject(3, UUID.class), row.getObject(4, Long.class), Instants.nullable(row, 5).orElse(null)),
-                now, space, bytes, limit);
+    /** Raises the budget of a space without a quota, if this peak allows more. */
+    static void savePeak(Connection connection, int space, SizeOverTime.Peak peak, Instant now) throws SQLException {
+        if (2 * peak.bytes() > MIN_BUDGET) {
+            Sql.run(connection, SAVE_PEAK, peak.bytes(), peak.until().orElse(null), now, space);
+        }
     }
 }

@@ -19,11 +19,6 @@ import apidrive.directory.files.trash.CleanupTurns;
 record HistoryRemoval(Duration restoreWindow) {
     /** Versions in one transaction. */
     static final int BATCH = 1_000;
-    /** The query for {@link apidrive.directory.files.trash.CleanupTurns}: the spaces that have expired versions. */
-    static final String EXPIRING = """
-            SELECT space, name, NULL FROM directory.space
-             WHERE (SELECT min(retired_at) FROM directory.version WHERE version.space = space.space)
-                   <= (SELECT directory.guarded(?)) - make_interval(days => history_days)""";
     private static final String DELETE_EXPIRED = """
             DELETE FROM directory.version WHERE retired_at IS NOT NULL AND ctid = ANY (ARRAY(
                 SELECT ctid FROM directory.version
@@ -46,10 +41,11 @@ record HistoryRemoval(Duration restoreWindow) {
             RETURNING content""";
     private static final String NOTE_CUT = "UPDATE directory.space SET history_cut_at = ? WHERE space = ?";
 
-    /** Deletes a batch of the versions whose time has ended. */
+    /** Deletes a batch of the versions whose time has ended, and notes when the next one's ends. */
     void deleteExpired(Connection connection, CleanupTurns.Turn turn, Instant now) throws SQLException {
         release(connection, turn.space(), Sql.rows(connection, DELETE_EXPIRED,
                 Sql::uuid, turn.space(), now, turn.space(), BATCH), now);
+        HistoryQueue.scheduleExpiry(connection, List.of(turn.space()), now);
     }
 
     /** Deletes versions before their time. A file in the trash keeps its other versions, and goes with its last. */

@@ -5,5 +5,9 @@
  *
  * <p>Writers only mark what they replace, and {@link apidrive.directory.files.history.HistoryJob} removes it. Choosing
  * in the writer's transaction was rejected, because that needs the whole history.
+ *
+ * <p>The job takes changed spaces from a {@linkplain apidrive.directory.files.history.HistoryQueue queue}, and
+ * {@linkplain apidrive.directory.files.history.HistoryCount counts} each in pages. Only a complete count leads to a
+ * removal. A count that a restart interrupts begins again, because it would be out of date.
  */
 package apidrive.directory.files.history;

@@ -20,6 +20,7 @@ import apidrive.directory.base.right.GroupRole;
 import apidrive.directory.base.right.Roles;
 import apidrive.directory.base.right.Subjects;
 import apidrive.directory.files.history.History;
+import apidrive.directory.files.history.HistoryBytes;
 
 /**
  * The rows of {@code space}: their creation, their settings, and what they use. Static methods run in the caller's
@@ -96,13 +97,13 @@ public final class Spaces {
                     SELECT group_id, role FROM directory.membership WHERE member = ?) AS held (account, role)
               JOIN directory.space USING (account) JOIN directory.account USING (account)
              ORDER BY account <> ?, space.name""";
-    private static final String USAGE = History.WITH_VERSIONS + """
-            SELECT is_group, quota, current_bytes, unfinished_bytes, directory.used_outside(account), sums.*, %s,
-                   history_days, CASE WHEN history_cut_at > horizon THEN history_cut_at END, files,
-                   (SELECT max_files FROM directory.policy)
-              FROM chosen LEFT JOIN directory.account USING (account), directory.balance('space ' || space),
-                   LATERAL (SELECT sum(size) FILTER (WHERE NOT is_trash), sum(size) FILTER (WHERE is_trash)
-                              FROM history WHERE account IS NOT NULL) AS sums""".formatted(History.BUDGET);
+    private static final String USAGE = """
+            SELECT is_group, quota, current_bytes, unfinished_bytes, directory.used_outside(account), %s, history_days,
+                   CASE WHEN history_cut_at > directory.guarded(now()) - make_interval(days => history_days)
+                        THEN history_cut_at END,
+                   files, (SELECT max_files FROM directory.policy)
+              FROM directory.space LEFT JOIN directory.account USING (account), directory.balance('space ' || space)
+             WHERE space.name = ?""".formatted(History.BUDGET);
 
     /**
      * The quota of a space, and the bytes of its files and unfinished uploads. {@code outside} is what its account has
@@ -136,13 +137,15 @@ public final class Spaces {
         this.database = database;
     }
 
-    /** Counts the bytes of a space. Throws NOT_FOUND. */
+    /** Returns what a space uses; see {@link HistoryBytes#of} for the history. Throws NOT_FOUND. */
     public Usage usage(String name) {
-        return database.inTransactionByIndex(connection -> Sql.first(connection, USAGE, row ->
-                new Usage(name, row.getBoolean(1), Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3),
-                        row.getLong(4), row.getLong(5), new HistoryUsage(row.getLong(6), row.getLong(7),
-                        row.getLong(8), row.getInt(9), Instants.nullable(row, 10)), row.getLong(11), row.getLong(12)),
-                null, name)).orElseThrow(() -> unknown(name));
+        return database.inTransactionByIndex(connection -> {
+            HistoryBytes history = HistoryBytes.of(connection, name);
+            return Sql.first(connection, USAGE, row -> new Usage(name, row.getBoolean(1),
+                    Optional.ofNullable(row.getObject(2, Long.class)), row.getLong(3), row.getLong(4), row.getLong(5),
+                    new HistoryUsage(history.versions(), history.trash(), row.getLong(6), row.getInt(7),
+                            Instants.nullable(row, 8)), row.getLong(9), row.getLong(10)), name);
+        }).orElseThrow(() -> unknown(name));
     }
 
     /** Returns the name of the account's own space, then those of its groups. */

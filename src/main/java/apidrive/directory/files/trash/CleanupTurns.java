@@ -74,16 +74,18 @@ public final class CleanupTurns {
     }
 
     /**
-     * Runs a deletion under the shared lock of a space; does nothing if the lock is not free soon. Throws NO_FREE_SLOT
-     * if the disk is exhausted, because a deletion also adds rows, for the history and for its releases.
+     * Runs a deletion under the shared lock of a space; returns false if the lock is not free soon. Throws
+     * NO_FREE_SLOT if the disk is exhausted, because a deletion also adds rows, for the history and for its releases.
      */
-    public void runUnlessLocked(String space, Database.Step deletion) {
-        database.run(connection -> {
+    public boolean runUnlessLocked(String space, Database.Step deletion) {
+        return database.inTransaction(connection -> {
             room = DirectoryRoom.read(connection);
             room.requireNotExhausted();
-            if (SpaceLock.acquireSoon(connection, space)) {
+            boolean hasLock = SpaceLock.acquireSoon(connection, space);
+            if (hasLock) {
                 deletion.on(connection);
             }
+            return hasLock;
         });
     }
 

@@ -19,6 +19,7 @@ import apidrive.directory.RowsOnly;
 import apidrive.directory.features.share.EndedSharesJob;
 import apidrive.directory.files.history.HistoryJob;
 import apidrive.directory.files.history.LogCleanupJob;
+import apidrive.directory.files.quota.Ledger;
 import apidrive.directory.people.credential.SessionExpiry;
 import apidrive.directory.people.signin.LoginThrottle;
 import org.junit.jupiter.api.Test;
@@ -180,6 +181,7 @@ class GuardedClockTest extends RowsOnly {
     }
 
     private void runJobs() {
+        runner.inTransaction(Ledger::fold);
         HistoryJob history = new HistoryJob(runner, WINDOW, Optional::empty);  // a step visits one of two spaces
         Stream.of(history, history, new LogCleanupJob(runner), new EndedSharesJob(runner),
                 new SessionExpiry(runner, new LoginThrottle(runner, directory::now)))

@@ -44,6 +44,7 @@ import apidrive.directory.features.share.Shares;
 import apidrive.directory.files.change.Action;
 import apidrive.directory.files.change.Directory;
 import apidrive.directory.files.listing.Listing;
+import apidrive.directory.files.quota.Ledger;
 import apidrive.directory.files.space.SpaceSettings;
 import apidrive.directory.files.space.Spaces;
 import apidrive.directory.files.trash.Trash;
@@ -108,6 +109,7 @@ class HistoryTest {
     void expired_versions_stay_while_the_disk_is_exhausted() {
         put("a", 1);
         put("a", 2);
+        runner.inTransaction(Ledger::fold);
         database.reportDiskRoom(Disk.EXHAUSTED);
 
         assertThatThrownBy(() -> job.step(now.plus(Duration.ofDays(31)))).matches(NO_FREE_SLOT::matches);
@@ -197,9 +199,11 @@ class HistoryTest {
     void a_file_that_is_restored_after_it_was_chosen_stays() {
         put("folder/a", 5);
         trash.add(path("folder/"), app, NONE);
-        List<History.Version> chosen = runner.inSnapshot(connection -> History.surplus(connection, "ada", now, 0, 9));
-        restoreAll();
         int space = (int) database.number("SELECT space FROM directory.space WHERE name = 'ada'");
+        HistoryCount count = new HistoryCount(space, now);
+        runner.run(connection -> count.readPage(connection, now));
+        List<History.Version> chosen = runner.inSnapshot(same -> count.versions(same, count.take(5), now, 9));
+        restoreAll();
 
         runner.run(connection -> new HistoryRemoval(Duration.ZERO).cut(connection, space, chosen, now));
 
@@ -360,6 +364,7 @@ class HistoryTest {
     private void pass(Duration time) {
         now = now.plus(time);
         new TrashCleanupJob(runner, Duration.ofDays(2)).step(now);
+        runner.inTransaction(Ledger::fold);
         job.step(now);
         job.step(now);
     }

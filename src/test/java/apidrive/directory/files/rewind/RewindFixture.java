@@ -18,6 +18,7 @@ import apidrive.directory.files.history.HistoryJob;
 import apidrive.directory.files.history.LogCleanupJob;
 import apidrive.directory.files.listing.Entry;
 import apidrive.directory.files.listing.Listing;
+import apidrive.directory.files.quota.Ledger;
 import apidrive.directory.files.space.Spaces;
 import apidrive.directory.files.trash.TrashCleanupJob;
 
@@ -61,6 +62,7 @@ abstract class RewindFixture extends RowsOnly {
         passed = passed.plus(time);
         new LogCleanupJob(runner).step(directory.now());
         new TrashCleanupJob(runner, WINDOW).step(directory.now());
+        runner.inTransaction(Ledger::fold);
         HistoryJob job = new HistoryJob(runner, WINDOW, Optional::empty);
         IntStream.range(0, 3).forEach(space -> job.step(directory.now()));
     }

@@ -21,6 +21,7 @@ import apidrive.directory.base.secret.MasterKey;
 import apidrive.directory.dumps.Dump;
 import apidrive.directory.features.move.CrossSpaceMove;
 import apidrive.directory.files.history.HistoryJob;
+import apidrive.directory.files.quota.Ledger;
 import apidrive.directory.files.rewind.Rewind;
 import apidrive.directory.files.rewind.Rewinds;
 import apidrive.directory.files.version.ObjectLock;
@@ -221,6 +222,7 @@ class LockedVersionsTest extends RowsOnly {
         HistoryJob job = new HistoryJob(runner, WINDOW, Optional::empty);
         for (Duration time : List.of(Duration.ZERO, Duration.ofDays(40))) {
             passed = time;
+            runner.inTransaction(Ledger::fold);
             IntStream.range(0, 3).forEach(step -> job.step(directory.now()));
             deleteExpiredTrash();
         }
