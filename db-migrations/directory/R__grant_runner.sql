@@ -65,6 +65,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.ledger, directory.ledger_diffe
       "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.ledger_detail, directory.space_history TO "${runner}";
+GRANT SELECT, INSERT, DELETE ON directory.changed_space TO "${runner}";
 
 GRANT SELECT, INSERT, DELETE ON directory.dtfc_switch TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.dtfc_tombstone, directory.dtfc_name, directory.hifadhi_instance TO

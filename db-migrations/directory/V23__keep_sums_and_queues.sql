@@ -217,3 +217,37 @@ CREATE TRIGGER note_changed_history AFTER UPDATE OF quota, history_days ON direc
     EXECUTE FUNCTION directory.note_changed_history();
 
 INSERT INTO directory.space_history (space) SELECT space FROM directory.space WHERE account IS NOT NULL;
+
+-- The queue of the job "text-spaces". It has no key, so that no transaction waits for another.
+
+CREATE TABLE directory.changed_space (space integer NOT NULL);
+
+CREATE INDEX changed_space_by_space ON directory.changed_space (space);
+
+COMMENT ON TABLE directory.changed_space IS 'One row per change that may begin or end the text index of a space';
+COMMENT ON COLUMN directory.changed_space.space IS 'Number of the space, which may have been deleted';
+
+CREATE FUNCTION directory.note_changed_space() RETURNS trigger
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    IF TG_TABLE_NAME = 'space' THEN
+        INSERT INTO directory.changed_space VALUES (COALESCE(NEW.space, OLD.space));
+    ELSE
+        INSERT INTO directory.changed_space SELECT space FROM directory.space;
+    END IF;
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER note_changed_space AFTER INSERT OR DELETE OR UPDATE OF search_in_contents, key_id ON directory.space
+    FOR EACH ROW EXECUTE FUNCTION directory.note_changed_space();
+CREATE TRIGGER note_changed_space AFTER UPDATE ON directory.policy FOR EACH ROW
+    WHEN (OLD.search_in_contents <> NEW.search_in_contents) EXECUTE FUNCTION directory.note_changed_space();
+
+INSERT INTO directory.changed_space SELECT space FROM directory.space UNION SELECT space FROM directory.text_space;
+
+-- Finds the rewinds that are not finished.
+CREATE INDEX rewind_running ON directory.rewind (space) WHERE done < steps;
+
+-- Lists the inline contents in pages. It begins with the time, so that writers only add to its last page.
+CREATE INDEX content_inline ON directory.content (stored_at, content, space) WHERE inline IS NOT NULL;

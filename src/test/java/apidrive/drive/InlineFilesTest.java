@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
+import apidrive.app.growth.DriveFill;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import apidrive.testing.Reply;
@@ -168,6 +169,19 @@ class InlineFilesTest {
             assertThat(IntStream.range(0, 40).map(i -> ben.put(FILES + "ben/" + i, random(4_096)).status()))
                     .startsWith(201).endsWith(507);
             assertThat(small.directory().number("SELECT count(inline) FROM directory.content")).isOne();
+        }
+    }
+
+    @Test
+    void counts_and_verifies_more_small_files_than_fit_one_page() {
+        try (TestNode own = TestNode.start()) {
+            TestClient owner = administrator(own);
+            invite(owner, "ben").put(FILES + "ben/" + DriveFill.MODEL, random(76)).is(201);
+            new DriveFill(own.directory().superuser()).addFiles("ben", "work", 0, 2_990, 100);
+            own.directory().execute("UPDATE directory.content SET root = sha256(root) WHERE inline IS NOT NULL");
+
+            awaitStorage(owner, storage -> storage.number("DamagedInlineFiles").orElseThrow() == 300
+                    && storage.number("InlineBytes").orElseThrow() == 300 * 1_100);
         }
     }
 

@@ -22,7 +22,8 @@ final class DirectoryTables {
             "data_fingerprint", "guarded_clock");
     /** Tables that are filled from the others when a dump is loaded, or by a job afterwards. No dump has them. */
     private static final Set<String> DERIVED = Set.of("ledger", "ledger_difference", "leased_chunks", "changed_entry",
-            "total", "search_name", "text_space", "text_queue", "text_file", "ledger_detail", "space_history");
+            "total", "search_name", "text_space", "text_queue", "text_file", "ledger_detail", "space_history",
+            "changed_space");
 
     private static final String TABLES = """
             SELECT relname, ARRAY(SELECT parent.relname::text

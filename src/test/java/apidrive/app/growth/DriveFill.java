@@ -38,6 +38,7 @@ public final class DriveFill {
             top AS (
                 INSERT INTO directory.entry (space, key, stored_at)
                 SELECT space, key, now() FROM home, (VALUES ('/'), ('trash/')) AS folder (key) RETURNING *),
+            queued AS (INSERT INTO directory.changed_space SELECT space FROM home),
             sums AS (INSERT INTO directory.total SELECT space, entry, NULL, 0, 0, 0, entry FROM top)
             INSERT INTO directory.right
                    (space, entry, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete)

@@ -85,6 +85,25 @@ class DumpTest {
     }
 
     @Test
+    void a_restore_puts_the_spaces_into_the_queues_of_the_jobs() {
+        database.execute("""
+                WITH added AS (
+                    INSERT INTO directory.space (name, account) SELECT name, account FROM directory.account
+                    RETURNING space)
+                INSERT INTO directory.content (space, content, root, size, sha256, stored_at, aes_key, md5)
+                SELECT space, gen_random_uuid(), hash, 7, hash, now(), hash, substr(hash, 1, 16)
+                  FROM added, sha256('') AS hash""");
+        write(database);
+
+        restore(new DumpRestore(dump), database);
+
+        assertThat(database.texts("""
+                SELECT DISTINCT name FROM directory.space JOIN directory.changed_space USING (space)
+                  JOIN directory.space_history USING (space) WHERE is_changed""")).containsExactly("ada");
+        database.assertExactLedger();
+    }
+
+    @Test
     void a_revived_pin_is_replaced_in_both_spaces_that_use_it() {
         UUID old = UUID.randomUUID();
         UUID fresh = UUID.randomUUID();

@@ -17,12 +17,22 @@ public final class TextSpacesJob implements Job {
     private static final Duration PAUSE = Duration.ofMillis(10);
     private static final int QUEUE_BATCH = 5_000;
     private static final int TEXT_BATCH = 100;  // each has up to a few MB
-    /** Spaces take turns. A deleted space has a row only on one side of the join. */
+    /**
+     * Spaces take turns. One that has no work leaves the queue in the same snapshot, so a later change stays in it.
+     * Returns the space, whether it should have an index, and whether it has work.
+     */
     private static final String NEXT = """
-            SELECT space, has_text
-              FROM directory.searchable_space FULL JOIN directory.text_space AS begun USING (space)
-             WHERE (has_text IS TRUE) <> (begun.space IS NOT NULL) OR queued_up_to IS NOT NULL
-             ORDER BY space <= ?, space LIMIT 1""";
+            WITH next AS (
+                SELECT COALESCE((SELECT min(space) FROM directory.changed_space WHERE space > ?),
+                                (SELECT min(space) FROM directory.changed_space)) AS space),
+            state AS (
+                SELECT space, has_text,
+                       (has_text IS TRUE) <> (begun.space IS NOT NULL) OR queued_up_to IS NOT NULL AS has_work
+                  FROM next LEFT JOIN directory.searchable_space USING (space)
+                  LEFT JOIN directory.text_space AS begun USING (space)
+                 WHERE space IS NOT NULL),
+            done AS (DELETE FROM directory.changed_space WHERE space = (SELECT space FROM state WHERE NOT has_work))
+            SELECT * FROM state""";
     private static final String CREATE_AND_LOCK = """
             INSERT INTO directory.text_space AS begun (space) VALUES (?)
                 ON CONFLICT (space) DO UPDATE SET bytes = begun.bytes RETURNING queued_up_to""";
@@ -50,7 +60,7 @@ public final class TextSpacesJob implements Job {
                                       WHERE space = ? AND attempts >= 0 LIMIT ?))""";
     private static final String END = "DELETE FROM directory.text_space WHERE space = ?";
 
-    private record Space(int number, boolean hasText) {
+    private record Space(int number, boolean hasText, boolean hasWork) {
     }
 
     private final Database database;
@@ -72,12 +82,16 @@ public final class TextSpacesJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        Optional<Space> next = database.first(NEXT, row -> new Space(row.getInt(1), row.getBoolean(2)), last);
+        Optional<Space> next = database.inTransactionByIndex(connection -> Sql.first(connection, NEXT,
+                row -> new Space(row.getInt(1), row.getBoolean(2), row.getBoolean(3)), last));
         if (next.isEmpty()) {
             return IDLE;
         }
         int space = next.get().number();
         last = space;
+        if (!next.get().hasWork()) {
+            return Duration.ZERO;
+        }
         database.inTransactionByIndex(connection -> {
             long queuedUpTo = Sql.first(connection, CREATE_AND_LOCK, row -> row.getLong(1), space).orElseThrow();
             Fold.lock(connection, space);  // so each change is either in search_name, or a later fold queues it

@@ -7,6 +7,7 @@ import java.util.Deque;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 import apidrive.directory.files.change.Directory;
 
 /** Finishes the rewinds that their requests have left. They take turns, so that one that fails holds up no other. */
@@ -36,7 +37,7 @@ public final class RewindJob implements Job {
     @Override
     public Duration step(Instant now) {
         if (round.isEmpty()) {
-            round.addAll(database.rows(RUNNING, Rewind::of));
+            round.addAll(database.inTransactionByIndex(connection -> Sql.rows(connection, RUNNING, Rewind::of)));
         }
         if (round.isEmpty()) {
             return IDLE;
