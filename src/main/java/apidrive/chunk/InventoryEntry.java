@@ -19,7 +19,7 @@ public record InventoryEntry(ChunkId id, int copies, Instant leasedUntil, long p
         this(id, copies, leasedUntil, 0);
     }
 
-    /** Returns the exclusive or of the last 8 bytes of each pin, which are random. */
+    /** Returns the exclusive or of the last 8 bytes of each pin, of which 46 bits are random. */
     public static long checksum(Collection<UUID> pins) {
         return pins.stream().mapToLong(UUID::getLeastSignificantBits).reduce(0, (one, other) -> one ^ other);
     }

@@ -74,8 +74,13 @@ public final class DriveFill {
             SELECT setval(name, nextval(name) + files) - files, files
               FROM pg_get_serial_sequence('directory.entry', 'entry') AS name,
                    (SELECT sum(count)::bigint AS files FROM target) AS wanted""";
-    /** The pin of a version: the id of the directory, and random bits. Negative numbers are earlier versions. */
-    private static final String PIN = "(%s || to_hex(hashint8extended(%s, 1) | (1::bigint << 63)))::uuid";
+    /**
+     * The pin of a version, as a node makes it that stores 100 files a second: the id of the directory, a counter of
+     * seconds, and random bits. Negative numbers are earlier versions.
+     */
+    private static final String PIN = """
+            (%1$s || to_hex((1::bigint << 63) | (((%2$s) / 100 & 65535) << 46)
+                            | (hashint8extended(%2$s, 1) & ((1::bigint << 46) - 1))))::uuid""";
     private static final String OWNER = "SELECT left(id::text, 19) FROM directory.identity";
     private static final String LIST_FILES = """
             CREATE TEMPORARY TABLE file ON COMMIT DROP AS
