@@ -84,7 +84,7 @@ public final class DirectoryCopy implements AutoCloseable {
     /** Makes the server a primary that needs no standby, and gives all roles new passwords. Can be repeated. */
     public void promote() throws IOException {
         boolean isPromoted = superuser().autocommit(connection -> {
-            Sql.run(connection, "ALTER SYSTEM RESET ALL");
+            Sql.run(connection, "ALTER SYSTEM RESET synchronous_standby_names");
             Sql.run(connection, "SELECT pg_reload_conf()");
             return Sql.first(connection, PROMOTE, row -> row.getBoolean(1)).orElse(false);
         });

@@ -25,6 +25,7 @@ final class EmbeddedServer implements AutoCloseable {
     private final String password;
     private final ServerSetup setup;
     private final ServerProcess process;
+    private final ServerTuning tuning;
     private final DiskReserve reserve;
     private final Thread watcher = Threads.named("apidrive-database").newThread(this::watch);
     private int port;
@@ -34,6 +35,8 @@ final class EmbeddedServer implements AutoCloseable {
         this.password = password;
         this.setup = new ServerSetup(plan);
         this.process = new ServerProcess(plan);
+        this.tuning =
+                new ServerTuning(plan, process, plan.isSmall() ? ServerSizes::ofDirectory : ServerSizes::ofChunks);
         this.reserve = new DiskReserve(plan.home());
     }
 
@@ -107,7 +110,8 @@ final class EmbeddedServer implements AutoCloseable {
     }
 
     private void launch() throws IOException {
-        process.start(START_TIMEOUT, "--options=" + setup.options(port, reserve.freeBytes()));
+        tuning.prepareStart();
+        process.start(START_TIMEOUT, "--options=" + setup.options(port));
         adjustReserve();
     }
 
@@ -118,12 +122,13 @@ final class EmbeddedServer implements AutoCloseable {
         }
     }
 
-    /** Adjusts the reserve, and restarts the process whenever it ends. Polls, because it is not a child process. */
+    /** Adjusts reserve and sizes, and restarts the process whenever it ends. Polls, as it is not a child process. */
     private void watch() {
         try {
             while (true) {
                 Thread.sleep(POLL_INTERVAL.toMillis());
                 adjustReserve();
+                tuning.adjust();
                 if (!process.isRunning() && !watcher.isInterrupted()) {
                     restart();
                 }

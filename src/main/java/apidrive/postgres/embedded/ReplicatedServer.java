@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The process and the files of one of several servers of an embedded directory. It always starts as a standby that
  * receives from no other, and on which no commit could be confirmed. Nothing here restarts it after a crash.
+ * Of what {@code ALTER SYSTEM} has set, only the operator's tuning outlasts a start or a clone.
  * For one thread at a time.
  */
 public final class ReplicatedServer implements AutoCloseable {
@@ -40,16 +41,13 @@ public final class ReplicatedServer implements AutoCloseable {
             + " -c wal_sender_timeout=10s -c wal_receiver_timeout=10s -c wal_receiver_status_interval=1s"
             + " -c wal_receiver_create_temp_slot=on"  // a burst of writes must not outrun a connected standby
             + " -c log_min_messages=fatal -c log_min_error_statement=panic -c log_error_verbosity=terse";
-    private static final long MAX_KEPT_WAL_MIB = 256;  // for an absent standby; one that needs more is cloned again
-    private static final int KEPT_WAL_DIVISOR = 32;  // of the free space
-    private static final int CLONE_WAL_DIVISOR = 8;
-    private static final long MIN_FREE_MIB = 512;  // assumed, so that a start on a full disk still keeps some WAL
     private static final long MAX_LOG_BYTES = 1 << 20;
     private static final Pattern ERROR = Pattern.compile("(?:FATAL|PANIC): ++(?!the database system|terminating)(.+)");
 
     private final ServerPlan plan;
     private final ServerSetup setup;
     private final ServerProcess process;
+    private final ServerTuning tuning;
     private final Path data;
     private final Path oldData;
     private final Path draft;
@@ -60,6 +58,7 @@ public final class ReplicatedServer implements AutoCloseable {
         this.plan = plan;
         this.setup = new ServerSetup(plan);
         this.process = new ServerProcess(plan);
+        this.tuning = new ServerTuning(plan, process, ServerSizes::ofReplicatedDirectory);
         this.data = DataFolder.of(plan.folder());
         this.oldData = data.resolveSibling(data.getFileName() + ".old");
         this.draft = plan.folder().resolve("draft");
@@ -99,15 +98,13 @@ public final class ReplicatedServer implements AutoCloseable {
         process.stop(STOP_TIMEOUT);
         new DiskReserve(plan.home()).releaseForStart();
         setup.writeAccess();
-        setup.writeIfChanged("postgresql.auto.conf", "synchronous_standby_names = '" + NO_STANDBY + "'\n");
+        setup.writeIfChanged(ServerTuning.OVERRIDES_FILE,
+                tuning.overrideLines() + "synchronous_standby_names = '" + NO_STANDBY + "'\n");
+        tuning.prepareStart();
         Files.write(data.resolve("standby.signal"), new byte[0]);
         port = setup.choosePort(port);
-        long freeBytes = data.toFile().getUsableSpace();
-        long freeMib = Math.max(MIN_FREE_MIB, freeBytes / DiskReserve.MIB);
         try {
-            process.start(START_TIMEOUT, "--log=" + log, "--options=" + setup.options(port, freeBytes) + SETTINGS
-                    + " -c wal_keep_size=" + Math.min(MAX_KEPT_WAL_MIB, freeMib / KEPT_WAL_DIVISOR)
-                    + "MB -c max_slot_wal_keep_size=" + freeMib / CLONE_WAL_DIVISOR + "MB");
+            process.start(START_TIMEOUT, "--log=" + log, "--options=" + setup.options(port) + SETTINGS);
         } catch (IOException e) {
             if (!process.isRunning()) {
                 throw new IOException(lastError().orElse(e.getMessage()), e);
@@ -146,6 +143,7 @@ public final class ReplicatedServer implements AutoCloseable {
 
     /** Stops the server, and gives it the data of the draft. Keeps its present data until {@link #deleteOldData}. */
     public void useDraft() throws IOException {
+        Files.writeString(draft.resolve(ServerTuning.OVERRIDES_FILE), tuning.overrideLines());
         Folders.flushAll(draft);
         process.stop(STOP_TIMEOUT);
         if (hasData()) {
@@ -179,8 +177,12 @@ public final class ReplicatedServer implements AutoCloseable {
         deleteDraft();
     }
 
-    /** Empties the server's log if it has grown large. A standby logs each attempt to reach its primary. */
-    public void limitLog() throws IOException {
+    /**
+     * Fits the write-ahead log to the free space, and empties the server's log if it has grown large. A standby logs
+     * each attempt to reach its primary.
+     */
+    public void limitLogs() throws IOException {
+        tuning.adjust();
         boolean isLocked = OperatingSystem.isWindows() && isRunning();
         if (!isLocked && log.toFile().length() > MAX_LOG_BYTES) {
             Files.write(log, new byte[0]);

@@ -55,6 +55,11 @@ final class ServerProcess {
         programs().run("pg_ctl", all.toArray(String[]::new));
     }
 
+    /** Makes the running server read its files of settings again. */
+    void reload() throws IOException {
+        programs().run("pg_ctl", "reload", "--pgdata=" + data, "--silent");
+    }
+
     boolean isRunning() {
         return process().isPresent();
     }

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 
 import apidrive.common.config.SecretFile;
 import apidrive.common.os.OperatingSystem;
-import com.google.common.primitives.Longs;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** The files, port and options with which an embedded PostgreSQL starts. */
@@ -27,7 +26,7 @@ final class ServerSetup {
             """;
     /** The function {@code directory.database_history} reads {@code apidrive.is_embedded}. */
     private static final String SETTINGS = "-c fsync=on -c synchronous_commit=on -c full_page_writes=on "
-            + "-c unix_socket_directories= -c timezone=UTC -c shared_buffers=128MB -c apidrive.is_embedded=on "
+            + "-c unix_socket_directories= -c timezone=UTC -c apidrive.is_embedded=on "
             + "-c io_method=sync";  // reads by key gain nothing from three more processes
     /** The keepalives end the sessions of a machine that has died within a minute, not after two hours. */
     private static final String EXPOSED_SETTINGS = "-c ssl=on -c ssl_min_protocol_version=TLSv1.3 "
@@ -36,15 +35,7 @@ final class ServerSetup {
     private static final List<String> LOCALE = List.of("--locale=C", "--lc-ctype=" + Platform.CURRENT.unicodeLocale());
     /** pg_ctl passes the options through a shell. That of Windows has no single quotes, and expands no *. */
     private static final String QUOTE = OperatingSystem.isWindows() ? "" : "'";
-    private static final int WAL_DIVISOR = 8;  // the write-ahead log may use an eighth of the free space
-    private static final int SEGMENT_MIB = 16;  // PostgreSQL's default size of a file of that log
-    private static final int SMALL_SEGMENT_MIB = 2;
-    private static final int MIN_SEGMENTS = 2;  // PostgreSQL's minimum
-    private static final int MAX_SEGMENTS = 128;
-    private static final int TEMPORARY_DIVISOR = 16;  // of the free space, for the sorts of each connection
     private static final int PORT_ATTEMPTS = 100;
-    private static final int MIN_TEMPORARY_MIB = 1 << 10;
-    private static final int MAX_TEMPORARY_MIB = 1 << 20;  // PostgreSQL accepts less than 2 TiB
 
     private final ServerPlan plan;
     private final Path data;
@@ -123,17 +114,12 @@ final class ServerSetup {
                 .toList();
     }
 
-    /** Returns the options of {@code postgres}. */
-    String options(int port, long freeBytes) {
-        long walSegments = Math.min(MAX_SEGMENTS, freeBytes / DiskReserve.MIB / WAL_DIVISOR / SEGMENT_MIB);
-        long temporaryMib = Longs.constrainToRange(freeBytes / DiskReserve.MIB / TEMPORARY_DIVISOR,
-                MIN_TEMPORARY_MIB, MAX_TEMPORARY_MIB);
+    /** Returns the options of {@code postgres}, which no file and no {@code ALTER SYSTEM} can override. */
+    String options(int port) {
         String addresses = plan.exposure().map(ServerPlan.Exposure::address).filter(other -> !other.equals(LOCAL_HOST))
                 .map(other -> other.equals("*") ? other : LOCAL_HOST + "," + other).orElse(LOCAL_HOST);
         return SETTINGS + " -p " + port + " -c listen_addresses=" + QUOTE + addresses + QUOTE
                 + " -c max_connections=" + plan.connections()
-                + " -c max_wal_size=" + Math.max(MIN_SEGMENTS, walSegments) * segmentMib() + "MB"
-                + " -c temp_file_limit=" + temporaryMib + "MB"
                 + (plan.exposure().isPresent() ? " " + EXPOSED_SETTINGS : "");
     }
 
@@ -163,6 +149,6 @@ final class ServerSetup {
     }
 
     private int segmentMib() {
-        return plan.isSmall() ? SMALL_SEGMENT_MIB : SEGMENT_MIB;
+        return plan.isSmall() ? ServerSizes.DIRECTORY_SEGMENT : ServerSizes.CHUNK_SEGMENT;
     }
 }

@@ -83,7 +83,7 @@ final class ServerKeeper implements AutoCloseable {
     Duration step(long version, GroupRecord record) throws SQLException, IOException {
         Roster roster = record.roster();
         isCancelled = false;
-        server.limitLog();
+        server.limitLogs();
         Observation seen = observe(record);
         Action action = supervisor.next(roster, seen, System.nanoTime());
         if (action instanceof Action.Propose propose) {
@@ -108,7 +108,7 @@ final class ServerKeeper implements AutoCloseable {
     /** Call this in place of a step while the record may be out of date. The server goes on as it is. */
     void pause() throws IOException {
         stopProbe();
-        server.limitLog();
+        server.limitLogs();
     }
 
     /** Whether the server was the primary, a streaming standby or not needed at the last step. Thread-safe. */

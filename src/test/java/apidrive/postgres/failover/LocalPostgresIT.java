@@ -127,6 +127,25 @@ class LocalPostgresIT {
         assertThat(second.server.hasData()).isFalse();
     }
 
+    @Test
+    void a_standby_keeps_its_own_tuning_and_no_other_setting_through_a_clone_and_a_failover() throws Exception {
+        GroupRecord open = record(1, first, second, Roster.Protection.ALONE);
+        first.alterSystem("max_wal_size = '3GB'");
+        second.cloneAndFollow(open);
+        second.alterSystem("shared_buffers = '96MB'", "wal_keep_size = '5GB'", "recovery_min_apply_delay = '1h'");
+
+        second.cloneAndFollow(open);
+        second.restart(open);
+        assertThat(second.show("primary_conninfo")).isEmpty();
+        assertThat(second.show("synchronous_standby_names")).isEqualTo(ReplicatedServer.NO_STANDBY);
+        second.local.promote(record(2, second, first, Roster.Protection.ALONE).roster());
+
+        assertThat(second.show("shared_buffers")).isEqualTo("96MB");
+        assertThat(second.show("wal_keep_size")).isEqualTo("5GB");
+        assertThat(second.show("recovery_min_apply_delay")).isEqualTo("0");
+        assertThat(second.show("max_wal_size")).isNotEqualTo("3GB");
+    }
+
     private Path home(String name) throws IOException {
         Path home = folder.resolve(name);
         UnpackedPrograms.copyInto(home);
@@ -167,6 +186,16 @@ class LocalPostgresIT {
 
         Database database() {
             return new Database(server.superuser(passwords.get(Passwords.SUPERUSER)));
+        }
+
+        void alterSystem(String... settings) {
+            for (String setting : settings) {
+                database().autocommit(connection -> Sql.run(connection, "ALTER SYSTEM SET " + setting));
+            }
+        }
+
+        String show(String setting) {
+            return database().first("SELECT current_setting(?)", row -> row.getString(1), setting).orElseThrow();
         }
 
         void restart(GroupRecord record) throws IOException {
