@@ -8,7 +8,6 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 
 import apidrive.bench.client.Bucket;
 import apidrive.bench.client.HttpConnection;
@@ -28,6 +28,7 @@ import apidrive.postgres.embedded.EmbeddedDirectory;
 import apidrive.postgres.embedded.Passwords;
 import apidrive.testing.Ports;
 import com.google.common.primitives.Longs;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * API Drive as an operator starts it: {@code serve} with the embedded PostgreSQL, default settings and no JVM options.
@@ -41,6 +42,7 @@ class ApiDrive extends Entrant {
     private final RaceOptions options;
     private final Path war;
     private NodeAccounts accounts;
+    private Attempt firstStart;
 
     ApiDrive(String name, Path parent, Path war, RaceOptions options) {
         super(name, parent);
@@ -64,7 +66,8 @@ class ApiDrive extends Entrant {
             first.add("--network-key-file=" + key);
         }
         first.add("--port-protocols=" + s3Port + "=s3");
-        serve(port, first);
+        firstStart = () -> serve(port, first);
+        firstStart.run();
         for (int node = 1; node < options.nodes; node++) {
             int peerPort = Ports.next();
             List<String> peer = settings(node, peerPort);
@@ -76,6 +79,18 @@ class ApiDrive extends Entrant {
         }
         // On a busy machine, the command may not reach the database in time.
         retry(() -> accounts = new NodeAccounts(port, s3Port, lastWordOf(first, "admin-link", "--as-token")));
+    }
+
+    /** Stops the node, does the work, and starts the node again. There must be only one. */
+    final void whileStopped(Attempt work) throws Exception {
+        close();
+        servers().clear();
+        work.run();
+        firstStart.run();
+    }
+
+    final NodeAccounts accounts() {
+        return accounts;
     }
 
     /** Returns the settings that name the first node's database; none for the embedded one. */
@@ -107,10 +122,18 @@ class ApiDrive extends Entrant {
 
     /** Connects as superuser to the running PostgreSQL in this folder. */
     static Connection superuser(Path server) throws IOException, SQLException {
+        return superuserSource(server).getConnection();
+    }
+
+    /** Returns the superuser's connections to the running PostgreSQL in this folder. */
+    static DataSource superuserSource(Path server) throws IOException {
         Properties passwords = new Properties();
         passwords.load(new StringReader(Files.readString(server.resolve("database.passwords"))));
-        String url = EmbeddedDatabase.ofRunningNode(server).orElseThrow().jdbcUrl();
-        return DriverManager.getConnection(url, Passwords.SUPERUSER, passwords.getProperty(Passwords.SUPERUSER));
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(EmbeddedDatabase.ofRunningNode(server).orElseThrow().jdbcUrl());
+        source.setUser(Passwords.SUPERUSER);
+        source.setPassword(passwords.getProperty(Passwords.SUPERUSER));
+        return source;
     }
 
     /** Returns the folder of the PostgreSQL that has the first node's chunks. */

@@ -10,28 +10,29 @@ final class ManyFiles extends Load {
         PUT, GET, LIST
     }
 
-    private final int folders;
+    private final NodeWithFiles node;
     private final Request request;
 
     ManyFiles(String workload, NodeWithFiles node, Shape shape, Request request) {
         super(workload, node, shape);
-        this.folders = node.folders;
+        this.node = node;
         this.request = request;
     }
 
     @Override
     public Worker worker(int number) throws Exception {
-        return new Client(number) {
+        int account = request == Request.GET ? NodeWithFiles.SIZES.indexOf(shape.bytes())
+                : number % NodeWithFiles.SIZES.size();
+        return new Client(account) {
             @Override
             public int exchange() throws IOException {
-                ThreadLocalRandom random = ThreadLocalRandom.current();
-                int chosen = random.nextInt(folders);
+                int chosen = node.randomFolder();
                 String prefix = chosen + "/";
-                long seed = random.nextLong();
+                long seed = ThreadLocalRandom.current().nextLong();
                 switch (request) {
-                    // "new" sorts after the digits, so a listing returns the same keys however many files were added.
-                    case PUT -> files.put(prefix + "new-" + HexFormat.of().toHexDigits(seed), seed);
-                    case GET -> files.get(prefix + NodeWithFiles.randomFile(shape.bytes()), NodeWithFiles.SEED);
+                    // "upload" sorts after "report", so a listing returns the same keys however many files were added.
+                    case PUT -> files.put(prefix + "upload-" + HexFormat.of().toHexDigits(seed), seed);
+                    case GET -> files.get(node.randomFile(), NodeWithFiles.SEED);
                     case LIST -> Reads.requirePage(files.send("GET", "?list-type=2&prefix=" + chosen + "%2F", ""),
                             prefix);
                 }

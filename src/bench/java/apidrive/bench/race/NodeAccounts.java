@@ -17,7 +17,7 @@ final class NodeAccounts {
     private static final String PASSWORD = "correct horse battery";
     private static final long QUOTA_BYTES = 1_000_000_000_000L;
 
-    private record Account(Bucket s3, Bucket webDav) {
+    private record Account(Bucket s3, Bucket webDav, Bucket topFolder) {
     }
 
     private final int port;
@@ -31,13 +31,18 @@ final class NodeAccounts {
         this.adminToken = adminToken;
     }
 
-    /** Returns the bucket of a client; creates its account at the first use. */
-    Bucket bucket(Access access, int client) throws IOException {
-        String name = switch (access) {
+    /** Returns the name of a client's account. */
+    static String name(Access access, int client) {
+        return switch (access) {
             case S3, WEBDAV -> "ada";
             case QUOTA -> "limited";
             case ACCOUNTS -> "client" + client;
         };
+    }
+
+    /** Returns the bucket of a client; creates its account at the first use. */
+    Bucket bucket(Access access, int client) throws IOException {
+        String name = name(access, client);
         if (!accounts.containsKey(name)) {
             accounts.put(name, create(name));
             if (access == Access.QUOTA) {
@@ -45,6 +50,20 @@ final class NodeAccounts {
             }
         }
         return access == Access.WEBDAV ? accounts.get(name).webDav() : accounts.get(name).s3();
+    }
+
+    /** Returns the folder above the bucket of a client that has its own account. */
+    Bucket topFolder(int client) throws IOException {
+        bucket(Access.ACCOUNTS, client);
+        return accounts.get(name(Access.ACCOUNTS, client)).topFolder();
+    }
+
+    /** Throws unless the answer is a success. */
+    void getAsAdministrator(String path) throws IOException {
+        try (HttpConnection connection = new HttpConnection(port)) {
+            connection.exchange(("GET " + path + " HTTP/1.1\r\nHost: 127.0.0.1:" + port + "\r\nAuthorization: Bearer "
+                    + adminToken + "\r\n\r\n").getBytes(US_ASCII));
+        }
     }
 
     private Account create(String name) throws IOException {
@@ -56,8 +75,9 @@ final class NodeAccounts {
         byte[] key = credential(jwt, "access-key");
         Bucket bucket = Bucket.s3(s3Port, Entrant.BUCKET, new Signer(text(key, "User"), text(key, "Secret")));
         bucket.create();
-        return new Account(bucket, Bucket.webDav(port, "/dav/" + name + bucket.path(), name,
-                text(credential(jwt, "app-password"), "Secret")));
+        String secret = text(credential(jwt, "app-password"), "Secret");
+        return new Account(bucket, Bucket.webDav(port, "/dav/" + name + bucket.path(), name, secret),
+                Bucket.webDav(port, "/dav/" + name, name, secret));
     }
 
     private byte[] credential(String jwt, String kind) throws IOException {

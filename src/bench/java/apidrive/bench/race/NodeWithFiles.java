@@ -3,118 +3,152 @@ package apidrive.bench.race;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.Statement;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import javax.sql.DataSource;
 
+import apidrive.app.growth.DriveFill;
 import apidrive.bench.client.BucketClient;
 import apidrive.bench.client.Parallel;
 import apidrive.bench.client.Payload;
 import apidrive.bench.measure.Markdown;
 import apidrive.common.sql.Sql;
+import apidrive.postgres.embedded.EmbeddedDatabase;
+import apidrive.postgres.embedded.EmbeddedDirectory;
 
 /**
- * A node whose bucket already has many files, in folders of 1,000. SQL copies their rows from two uploaded files,
- * because millions of uploads would take hours.
+ * A node that already has many files, with their history, log, search rows and rows of chunks. {@link DriveFill}
+ * writes them while the node is stopped, because millions of uploads would take hours. All indexes grow row by row.
  *
- * <p>Every tenth file is inline; with more, the directory would have no room for new inline files. The others all
- * refer to the chunks of one file. So every file can be read, and the directory has its full size, but the tables of
- * chunks do not.
+ * <p>Two accounts have half of the files each. Every tenth file can be read: in the first account it is inline, and in
+ * the second it refers to the one chunk that has real bytes.
  */
 final class NodeWithFiles extends ApiDrive {
     static final int INLINE_BYTES = 256;
     static final int CHUNKED_BYTES = 8 * Payload.KIB;
+    /** The size of the readable files of each account. */
+    static final List<Integer> SIZES = List.of(INLINE_BYTES, CHUNKED_BYTES);
     /** The seed of every file's {@link Payload}. */
     static final long SEED = 1;
-    private static final int INLINE_STEP = 10;
-    private static final long PIN_RANGE = 1L << 62;  // the pins of a directory differ in their last 62 bits
-    private static final int WRITERS = 2;
-    private static final int BATCH = 50;  // folders in a transaction
+    private static final int FOLDER_FILES = 1_250;  // more than a page of a listing, even without the trashed ones
+    private static final int READABLE_STEP = 10;
+    private static final int BATCH = 20;  // folders in a transaction
+    private static final long POLL_MILLIS = 200;
 
+    /** Only while the servers are filled. */
+    private static final Map<String, String> FILL_SETTINGS = Map.of("shared_buffers", "2GB", "wal_buffers", "64MB",
+            "max_wal_size", "3GB", "checkpoint_timeout", "1h", "wal_compression", "off", "wal_init_zero", "off",
+            "synchronous_commit", "off", "autovacuum", "off", "maintenance_work_mem", "256MB");
+    /** The ids of chunks are random, so each checkpoint would send their whole indexes to the WAL again. */
+    private static final String AVOID_CHECKPOINTS = "ALTER SYSTEM SET max_wal_size = '30GB'";
     private static final String SIZE = "SELECT pg_size_pretty(pg_database_size(current_database()))";
-    private static final String BUCKET_ENTRY = "SELECT entry FROM directory.entry WHERE key = ?";
-    /**
-     * Parameters: the bucket's entry, the first and last folder, the files in a folder, the distance between two pins,
-     * and the step between inline files. The pins are spread over the range of real ones, but ascend, because random
-     * inserts into large indexes are slow.
-     */
-    private static final String FILL = """
-            WITH model AS (
-                SELECT space, parent, key, content, root, size, sha256, aes_key, md5, inline, media_type
-                  FROM directory.entry JOIN directory.version USING (space, entry)
-                       JOIN directory.content USING (space, content)
-                 WHERE (space, parent) = (SELECT space, entry FROM directory.entry WHERE entry = ?)),
-            folder AS (
-                INSERT INTO directory.entry (space, parent, key, stored_at)
-                SELECT space, parent, number || '/', now() FROM model, generate_series(?, ?) AS number
-                 WHERE key = 'inline'
-                RETURNING space, entry),
-            file AS (
-                INSERT INTO directory.entry (space, parent, key, version, stored_at)
-                SELECT space, entry, generate_series(0, ? - 1)::text, 1, now() FROM folder
-                RETURNING entry, parent, key::integer AS number),
-            pinned AS (
-                SELECT space, entry, file.parent AS folder, root, size, sha256, aes_key, md5, inline, media_type,
-                       (left(content::text, 19) || to_hex((1::bigint << 63) + entry * ?))::uuid AS pin
-                  FROM file JOIN model ON (number % ? = 0) = (key = 'inline')),
-            content AS (
-                INSERT INTO directory.content (space, content, root, size, sha256, stored_at, aes_key, md5, inline)
-                SELECT space, pin, root, size, sha256, now(), aes_key, md5, inline FROM pinned),
-            version AS (
-                INSERT INTO directory.version (space, entry, version, content, media_type, metadata, stored_at)
-                SELECT space, entry, 1, pin, media_type, '{}', now() FROM pinned),
-            total AS (
-                INSERT INTO directory.total (space, entry, parent, bytes, files, entries, tag)
-                SELECT space, entry, folder, size, 1, 0, entry FROM pinned)
-            INSERT INTO directory.total (space, entry, bytes, files, entries, tag)
-            SELECT space, folder, sum(size), count(*), count(*), folder FROM pinned GROUP BY space, folder""";
+    private static final String DUMP = """
+            SELECT extract(epoch FROM now() - dumped_at), pg_size_pretty(size) FROM apidrive.directory_dump
+             WHERE is_complete AND dumped_at > ?""";
 
-    final int folders;
+    private final int folders;  // of each account
+    private Instant filledAt = Instant.MAX;
+    private String summary = "";
 
-    /** {@code files} is rounded down to a multiple of 1,000. */
+    /** {@code files} is rounded down to a multiple of 2,500. */
     NodeWithFiles(int files, Path parent, Path war, RaceOptions options) {
         super(Markdown.format("%,d files", files), parent, war, options);
-        folders = files / Reads.PAGE;
+        folders = files / FOLDER_FILES / SIZES.size();
     }
 
+    /** Returns when the node has dumped its directory, which would otherwise slow the first turns. */
     @Override
     void start() throws Exception {
         super.start();
-        upload("inline", INLINE_BYTES);
-        upload("chunked", CHUNKED_BYTES);
-        long began = System.nanoTime();
-        Parallel.run(WRITERS, this::fill);
-        try (Connection connection = superuser(directoryFolder());
-             Statement statement = connection.createStatement()) {
-            statement.execute("VACUUM ANALYZE");
-            statement.execute("CHECKPOINT");
-            System.err.println(Markdown.format("%s: filled in %.0f s; the directory has %s", name(),
-                    (System.nanoTime() - began) / 1e9,
-                    Sql.first(connection, SIZE, row -> row.getString(1)).orElseThrow()));
-        }
-    }
-
-    /** Returns the name of a random file in a folder; {@code bytes} is INLINE_BYTES or CHUNKED_BYTES. */
-    static int randomFile(int bytes) {
-        ThreadLocalRandom random = ThreadLocalRandom.current();
-        int inline = random.nextInt(Reads.PAGE / INLINE_STEP) * INLINE_STEP;
-        return bytes == INLINE_BYTES ? inline : inline + random.nextInt(1, INLINE_STEP);
-    }
-
-    private void upload(String key, int bytes) throws IOException {
-        try (BucketClient files = new BucketClient(bucket(Access.S3, 0), bytes)) {
-            files.put(key, SEED);
-        }
-    }
-
-    private void fill(int writer) throws Exception {
-        try (Connection connection = superuser(directoryFolder());
-             Statement statement = connection.createStatement()) {
-            statement.execute("SET session_replication_role = replica");  // skips triggers and foreign keys
-            long bucket = Sql.first(connection, BUCKET_ENTRY, row -> row.getLong(1), BUCKET + "/").orElseThrow();
-            for (int first = writer * BATCH; first < folders; first += WRITERS * BATCH) {
-                Sql.run(connection, FILL, bucket, first, Math.min(first + BATCH, folders) - 1, Reads.PAGE,
-                        PIN_RANGE / (folders * (Reads.PAGE + 1L)), INLINE_STEP);
+        for (int account = 0; account < SIZES.size(); account++) {
+            try (BucketClient files = new BucketClient(accounts().topFolder(account), SIZES.get(account))) {
+                files.put(DriveFill.MODEL, SEED);
+                files.send("PROPFIND", "/" + DriveFill.MODEL, "");  // folds the log, which the fill continues
             }
+        }
+        runOnBoth(FILL_SETTINGS.entrySet().stream()
+                .map(setting -> "ALTER SYSTEM SET %s = '%s'".formatted(setting.getKey(), setting.getValue()))
+                .toArray(String[]::new));
+        try (Connection connection = superuser(postgresFolder())) {
+            Sql.run(connection, AVOID_CHECKPOINTS);
+        }
+        whileStopped(this::fill);
+        runOnBoth("CREATE EXTENSION IF NOT EXISTS pg_stat_statements");
+        summary += "; " + awaitDump();
+        System.err.println(name() + ": " + summary);
+    }
+
+    /** Says how long the fill and the first dump took, and how large they are. */
+    String summary() {
+        return summary;
+    }
+
+    int randomFolder() {
+        return ThreadLocalRandom.current().nextInt(folders);
+    }
+
+    /** Returns the key of a random file that can be read. */
+    String randomFile() {
+        int number = ThreadLocalRandom.current().nextInt(folders * FOLDER_FILES / READABLE_STEP) * READABLE_STEP;
+        return number / FOLDER_FILES + "/report-" + number + ".pdf";
+    }
+
+    /** Runs each statement on the directory and on the database of the chunks, at the same time. */
+    void runOnBoth(String... statements) throws Exception {
+        Parallel.run(postgresFolders().size(), server -> {
+            try (Connection connection = superuser(postgresFolders().get(server))) {
+                for (String statement : statements) {
+                    Sql.run(connection, statement);
+                }
+            }
+        });
+    }
+
+    private void fill() throws Exception {
+        try (EmbeddedDatabase chunks = EmbeddedDatabase.start(postgresFolder());
+             EmbeddedDirectory directory = new EmbeddedDirectory(postgresFolder())) {
+            directory.start();
+            long began = System.nanoTime();
+            DriveFill fill = new DriveFill(superuserSource(directoryFolder()));
+            DataSource node = superuserSource(postgresFolder());
+            Parallel.run(SIZES.size(), account -> {
+                for (long first = 0; first < folders; first += BATCH) {
+                    long end = Math.min(first + BATCH, folders);
+                    DriveFill.addChunks(node, fill.addFiles(NodeAccounts.name(Access.ACCOUNTS, account), BUCKET,
+                            first * FOLDER_FILES, (end - first) * FOLDER_FILES, FOLDER_FILES));
+                    System.err.println(Markdown.format("%s: account %d has %d of %d folders after %.0f s", name(),
+                            account, end, folders, (System.nanoTime() - began) / 1e9));
+                }
+            });
+            runOnBoth("VACUUM ANALYZE", "CHECKPOINT", "ALTER SYSTEM RESET ALL",
+                    "ALTER SYSTEM SET shared_preload_libraries = 'pg_stat_statements'");
+            summary = Markdown.format("filled in %.0f s; the directory has %s, and the rows of chunks %s",
+                    (System.nanoTime() - began) / 1e9, size(directoryFolder()), size(postgresFolder()));
+            filledAt = Instant.now();
+        }
+    }
+
+    private String awaitDump() throws Exception {
+        try (Connection connection = superuser(postgresFolder())) {
+            while (true) {
+                Optional<String> dump = Sql.first(connection, DUMP, row ->
+                        Markdown.format("a dump took %.0f s, and has %s", row.getDouble(1), row.getString(2)),
+                        filledAt);
+                if (dump.isPresent()) {
+                    return dump.get();
+                }
+                Thread.sleep(POLL_MILLIS);
+            }
+        }
+    }
+
+    private static String size(Path server) throws IOException, SQLException {
+        try (Connection connection = superuser(server)) {
+            return Sql.first(connection, SIZE, row -> row.getString(1)).orElseThrow();
         }
     }
 }

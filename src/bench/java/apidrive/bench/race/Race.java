@@ -52,6 +52,10 @@ public final class Race implements Callable<Integer> {
             System.out.println(Flushes.NAME);
             return CommandLine.ExitCode.OK;
         }
+        if (!options.files.isEmpty() && options.nodes > 1) {
+            System.err.println("--files works only with one node");
+            return CommandLine.ExitCode.USAGE;
+        }
         Field field = new Field(options);
         Runtime.getRuntime().addShutdownHook(new Thread(field::close));
         System.out.println(Machine.heading(command, "Incompressible files, each new; 16 clients unless noted, and "
@@ -69,6 +73,9 @@ public final class Race implements Callable<Integer> {
             warmUp(entrant, lanes.stream().filter(lane -> lane.entrant() == entrant).toList());
         }
         print(new Results(field.entrants(), lanes, runRounds(lanes)));
+        if (!options.files.isEmpty()) {
+            printSizes(field.entrants().stream().map(NodeWithFiles.class::cast).toList(), lanes);
+        }
         if (options.profile != null) {
             profile(lanes);
         }
@@ -136,6 +143,12 @@ public final class Race implements Callable<Integer> {
             }
         }
         System.out.println(results.serverTable(flushes));
+    }
+
+    private static void printSizes(List<NodeWithFiles> nodes, List<Lane> lanes) throws Exception {
+        System.out.println(SizeReport.bufferTable(lanes));
+        System.out.println(SizeReport.adminTable(nodes));
+        nodes.forEach(node -> System.out.println("- " + node.name() + ": " + node.summary()));
     }
 
     private void profile(List<Lane> lanes) throws Exception {

@@ -31,8 +31,8 @@ final class RaceOptions {
             description = "With 3, races networks that keep three copies: API Drive and Garage. Default: 1")
     int nodes;
     @Option(names = "--files", split = ",", paramLabel = "NUMBER",
-            description = "Races only nodes of API Drive, which start with these numbers of files, such as "
-                    + "10000000,100000. At least 1000")
+            description = "Races only single nodes of API Drive, which start with these numbers of files, such as "
+                    + "10000000,100000. At least 2500. Ten million need 35 GB of disk")
     List<Integer> files = List.of();
     @Option(names = "--seconds", defaultValue = "1", description = "Length of a turn. Default: ${DEFAULT-VALUE}")
     double seconds;

@@ -52,11 +52,11 @@ final class Workloads {
     /** Returns the workloads of a {@link NodeWithFiles}. */
     static List<Workload> ofManyFiles() {
         Workloads list = new Workloads();
-        list.add("PUT 4 KiB", Scope.ALL, shape(SMALL, CLIENTS), amongMany(ManyFiles.Request.PUT));
-        Factory get = amongMany(ManyFiles.Request.GET);
-        list.add("GET 256 bytes", Scope.ALL, shape(NodeWithFiles.INLINE_BYTES, CLIENTS), get);
-        list.add("GET 8 KiB", Scope.ALL, shape(NodeWithFiles.CHUNKED_BYTES, CLIENTS), get);
-        list.add("list 1,000 keys, 1 client", Scope.ALL, shape(SMALL, 1), amongMany(ManyFiles.Request.LIST));
+        list.addAmongMany("PUT 4 KiB", SMALL, CLIENTS, ManyFiles.Request.PUT);
+        list.addAmongMany("PUT 8 KiB", NodeWithFiles.CHUNKED_BYTES, CLIENTS, ManyFiles.Request.PUT);
+        list.addAmongMany("GET 256 bytes", NodeWithFiles.INLINE_BYTES, CLIENTS, ManyFiles.Request.GET);
+        list.addAmongMany("GET 8 KiB", NodeWithFiles.CHUNKED_BYTES, CLIENTS, ManyFiles.Request.GET);
+        list.addAmongMany("list 1,000 keys, 1 client", SMALL, 1, ManyFiles.Request.LIST);
         return list.all;
     }
 
@@ -83,6 +83,11 @@ final class Workloads {
         add("GET " + name, scope, shape, reads(Request.GET));
     }
 
+    private void addAmongMany(String name, int bytes, int clients, ManyFiles.Request request) {
+        add(name, Scope.ALL, new Shape(bytes, clients, Access.ACCOUNTS),
+                (workload, entrant, shape) -> new ManyFiles(workload, (NodeWithFiles) entrant, shape, request));
+    }
+
     private interface Factory {
         Load create(String name, Entrant entrant, Shape shape);
     }
@@ -97,10 +102,6 @@ final class Workloads {
 
     private static Factory reads(Request request) {
         return (name, entrant, shape) -> new Reads(name, entrant, shape, request);
-    }
-
-    private static Factory amongMany(ManyFiles.Request request) {
-        return (name, entrant, shape) -> new ManyFiles(name, (NodeWithFiles) entrant, shape, request);
     }
 
     private static Shape shape(int bytes, int clients) {
