@@ -79,8 +79,9 @@ final class DumpModule {
             return;
         }
         try {
-            DumpJob last = dumps.get().apply(context.directoryDatabase());
-            LOG.info("directory dumped before the stop copies={}", last.dumpNow());
+            dumps.get().apply(context.directoryDatabase()).dumpBeforeStop().ifPresentOrElse(
+                    copies -> LOG.info("directory dumped before the stop copies={}", copies),
+                    () -> LOG.info("the directory is too large for a dump before the stop"));
         } catch (RuntimeException e) {
             LOG.warn("The last changes of the directory are in no dump: {}", e.getMessage());
         }

@@ -291,6 +291,19 @@ class PieceJobsIT {
     }
 
     @Test
+    void keeps_the_chunks_until_the_daily_dump_knows_the_pieces() {
+        FileVersion file = written(2, TWO_COPIES, SMALL);
+        space.database.execute("INSERT INTO directory.dump_status (checked_at) VALUES ('2000-01-01Z')");
+
+        space.pass(RESTORE_WINDOW);
+        assertThat(space.isReleased(file)).isFalse();
+        space.database.execute("UPDATE directory.dump_status SET checked_at = now()");
+        space.pass(MINUTE);
+
+        assertThat(space.isReleased(file)).isTrue();
+    }
+
+    @Test
     void an_open_network_waits_for_no_dump() {
         written(2, TWO_COPIES, SMALL);
         space.database.execute("INSERT INTO directory.dump_status (changed_at) VALUES (now() - interval '2 hours')");

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
+import apidrive.client.cli.Progress;
 import apidrive.common.config.TemporaryFiles;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -59,11 +60,7 @@ public final class DirectoryRestore {
         try {
             Path file = TemporaryFiles.createFile();
             try {
-                if (!network.download(dump, file)) {
-                    throw new IllegalStateException("No server that answers has an intact copy of the dump "
-                            + dump.id() + ". Start the other servers, or choose another from "
-                            + "'apidrive directory dumps'.");
-                }
+                download(network, dump, file);
                 DumpRestore rows = new DumpRestore(new Dump(file, tool.masterKey()));
                 tool.database().run(rows::requireKnownVersion);
                 boolean isStalled = tool.isStalledGroup();
@@ -92,6 +89,20 @@ public final class DirectoryRestore {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private void download(NetworkDumps network, SignedDump dump, Path file) throws IOException {
+        try (Progress progress = progress("fetch the dump", dump)) {
+            if (!network.download(dump, file, progress::advance)) {
+                throw new IllegalStateException("No server that answers has an intact copy of the dump " + dump.id()
+                        + ". Start the other servers, or choose another from 'apidrive directory dumps'.");
+            }
+        }
+    }
+
+    /** Prints a line every ten seconds, so a short restore shows none. */
+    private Progress progress(String label, SignedDump dump) {
+        return new Progress(out, false, false, label, dump.size(), 0);
     }
 
     /** Makes the present state of a directory that is to move into the embedded PostgreSQL the newest dump. */
@@ -177,6 +188,7 @@ public final class DirectoryRestore {
         }
         long epoch = loadAndAdopt(dump, rows, atLeast);
         if (!wasPresent) {
+            out.println("Dumping the restored directory, so that the other servers learn of it.");
             network.announce(dumpWriter().dumpIfChanged());  // or a directory that returns would go on until a restart
             location.keepHere();
         }
@@ -189,6 +201,7 @@ public final class DirectoryRestore {
     }
 
     private void dumpPresent() {
+        out.println("Dumping the present directory first.");
         try {
             SignedDump before = dumpWriter().dumpIfChanged();
             out.println("The present directory is in the dump " + before.id() + ", with which you can go back.");
@@ -204,10 +217,12 @@ public final class DirectoryRestore {
     /** Uses one transaction, because nodes may be using the directory. Returns the new epoch. */
     private long loadAndAdopt(SignedDump dump, DumpRestore rows, long atLeast) {
         String runner = Migrations.roleOf(location.database());
-        return location.asOwner(owner -> new Database(owner).inTransaction(connection -> {
-            rows.run(connection, runner);
-            return Adoption.adopt(connection, atLeast, tool.config().directory().restoreWindow(),
-                    "the dump " + dump.id() + " of " + Formats.utc(dump.at()));
-        }));
+        try (Progress progress = progress("load the directory", dump)) {
+            return location.asOwner(owner -> new Database(owner).inTransaction(connection -> {
+                rows.run(connection, runner, progress::advance);
+                return Adoption.adopt(connection, atLeast, tool.config().directory().restoreWindow(),
+                        "the dump " + dump.id() + " of " + Formats.utc(dump.at()));
+            }));
+        }
     }
 }

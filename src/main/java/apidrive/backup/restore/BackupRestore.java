@@ -124,12 +124,14 @@ public final class BackupRestore {
         directory.createHere();
         directory.keepHere();
         String runner = Migrations.roleOf(directory.database());
-        directory.asOwner(owner -> new Database(owner).inTransaction(connection -> {
-            rows.run(connection, runner);
-            RestoreRows.begin(connection, point.summary().dump());
-            return Adoption.adopt(connection, 0, config.directory().restoreWindow(),
-                    "backup of " + point.summary().time());
-        }));
+        try (Progress progress = console.progress("load the directory", dump.size())) {
+            directory.asOwner(owner -> new Database(owner).inTransaction(connection -> {
+                rows.run(connection, runner, progress::advance);
+                RestoreRows.begin(connection, point.summary().dump());
+                return Adoption.adopt(connection, 0, config.directory().restoreWindow(),
+                        "backup of " + point.summary().time());
+            }));
+        }
     }
 
     private int restoreChunks(NodeDatabase node, PointReader point, long done)

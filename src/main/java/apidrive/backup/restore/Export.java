@@ -21,6 +21,7 @@ import apidrive.backup.storage.BackupTarget;
 import apidrive.backup.storage.DiskFiles;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Progress;
 import apidrive.client.cli.Table;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
@@ -66,7 +67,10 @@ public final class Export {
             try (NodeDatabase scratch = NodeDatabase.joinOrCreate(embeddedIn(temporary))) {
                 String runner = Migrations.roleOf(new Database(scratch.runner()));
                 scratch.asOwner(owner -> {
-                    new Database(owner).run(connection -> new DumpRestore(dump).run(connection, runner));
+                    try (Progress progress = console.progress("load the directory", dump.size())) {
+                        new Database(owner).run(
+                                connection -> new DumpRestore(dump).run(connection, runner, progress::advance));
+                    }
                     return null;
                 });
                 SpaceTree tree = tree(new Database(scratch.runner()));

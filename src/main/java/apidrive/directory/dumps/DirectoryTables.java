@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import apidrive.common.sql.Sql;
 
@@ -67,6 +68,11 @@ final class DirectoryTables {
     /** Returns the name as a statement needs it. */
     static String qualified(String table) {
         return "directory." + quoted(table);
+    }
+
+    /** Returns the names as a statement needs them, separated by commas. */
+    static String qualified(List<String> tables) {
+        return tables.stream().map(DirectoryTables::qualified).collect(Collectors.joining(", "));
     }
 
     static String quoted(String identifier) {

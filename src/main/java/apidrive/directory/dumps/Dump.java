@@ -1,20 +1,22 @@
 package apidrive.directory.dumps;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.util.stream.Collectors.joining;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.function.LongConsumer;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 import apidrive.common.sql.Instants;
@@ -27,20 +29,16 @@ import apidrive.directory.base.secret.MasterKey;
 /**
  * A file with all lasting tables of the directory, and nothing of a node. It is an {@link EncryptedFile} around a ZIP
  * archive: first the schema's version, then each table as a {@link TableText}. The methods throw
- * {@link UncheckedIOException} if the file is damaged or was written with another master key.
+ * {@link UncheckedIOException} if the file is damaged or was written with another master key. For one thread.
  */
 public final class Dump {
+    /** The timeout for a statement that reads the whole directory, and may send nothing meanwhile. */
+    public static final Duration MAX_STATEMENT = Duration.ofHours(12);
+
     private static final String VERSION_ENTRY = "schema-version";
-    private static final int MAX_VERSION_BYTES = 9;
+    private static final int BUFFER_BYTES = 65_536;
     private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY";
-    private static final String SUMMARY = """
-            SELECT id, epoch, now(), (SELECT count(*) FROM directory.entry WHERE version IS NOT NULL)
-              FROM directory.identity""";
-    private static final String UNPROTECT_AUDIT = "ALTER TABLE directory.audit DISABLE TRIGGER audit_is_append_only";
-    private static final String PROTECT_AUDIT = "ALTER TABLE directory.audit ENABLE TRIGGER audit_is_append_only";
-    /** Loading a version is no write, and must not give it the default retention of its bucket. */
-    private static final String MARK_LOADING = "SET LOCAL apidrive.loading_dump = on";
-    private static final String MARK_BEHIND = "UPDATE directory.identity SET is_behind = true";
+    private static final String IDENTITY = "SELECT id, epoch, now() FROM directory.identity";
 
     /**
      * What a dump contains.
@@ -53,6 +51,7 @@ public final class Dump {
 
     private final Path file;
     private final MasterKey masterKey;
+    private OptionalInt schemaVersion = OptionalInt.empty();  // once it has been read
 
     public Dump(Path file, MasterKey masterKey) {
         this.file = file;
@@ -69,73 +68,64 @@ public final class Dump {
         Sql.run(connection, SNAPSHOT);
         Sql.run(connection, TableText.SETTINGS);
         TimeLimit.removeStatementTimeout(connection);
-        Sql.run(connection, "LOCK " + names(tables) + " IN ACCESS SHARE MODE");
+        Sql.run(connection, "LOCK " + DirectoryTables.qualified(tables) + " IN ACCESS SHARE MODE");
     }
 
     /** Writes the file from scratch. The connection must be in a {@linkplain #beginSnapshot snapshot}. */
     public Summary write(Connection connection) throws SQLException {
-        Summary summary = Sql.first(connection, SUMMARY, row -> new Summary(row.getObject(1, UUID.class),
-                row.getLong(2), Instants.instant(row, 3), row.getLong(4)))
+        return write(connection, new Fingerprint());
+    }
+
+    /** Like {@link #write(Connection)}, and passes each row to a new {@code fingerprint}. */
+    Summary write(Connection connection, Fingerprint fingerprint) throws SQLException {
+        Summary begun = Sql.first(connection, IDENTITY,
+                row -> new Summary(row.getObject(1, UUID.class), row.getLong(2), Instants.instant(row, 3), 0))
                 .orElseThrow(() -> new IllegalStateException("The database has no directory."));
+        schemaVersion = OptionalInt.empty();
         try {
-            EncryptedFile.write(file, masterKey, out -> writeArchive(connection, out));
+            EncryptedFile.write(file, masterKey, out -> writeArchive(connection, out, fingerprint));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return summary;
+        return new Summary(begun.directory(), begun.epoch(), begun.at(), fingerprint.files());
     }
 
-    /** Returns the number of the last migration that the dumped directory had. */
+    /** Returns the number of the last migration that the dumped directory had. The first call verifies the file. */
     public int schemaVersion() {
-        try (ZipInputStream zip = new ZipInputStream(EncryptedFile.read(file, masterKey))) {
-            return readVersion(zip);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /**
-     * Replaces all rows of the directory with those of the dump. No node uses them until {@link Adoption#adopt}. The
-     * connection must use the owner role and be in a transaction, which is safe to retry. The schema must have the
-     * dump's {@linkplain #schemaVersion version}; {@link DumpRestore} sees to that.
-     */
-    public void load(Connection connection) throws SQLException {
-        try (ZipInputStream zip = new ZipInputStream(EncryptedFile.read(file, masterKey))) {
-            readVersion(zip);
-            TimeLimit.removeStatementTimeout(connection);
-            Sql.run(connection, UNPROTECT_AUDIT);
-            Sql.run(connection, "TRUNCATE " + names(DirectoryTables.emptiedByLoad(connection)));
-            Sql.run(connection, PROTECT_AUDIT);
-            Sql.run(connection, MARK_LOADING);
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                if (DirectoryTables.isDumped(entry.getName())) {  // an older node dumps a newer build's caches too
-                    TableText.load(connection, entry.getName(), zip);
-                }
+        if (schemaVersion.isEmpty()) {
+            try (DumpLoader loader = open(bytes -> { })) {
+                schemaVersion = OptionalInt.of(loader.schemaVersion());
             }
-            Sql.run(connection, MARK_BEHIND);
+        }
+        return schemaVersion.getAsInt();
+    }
+
+    /** The bytes of the file; 0 if there is none. */
+    public long size() {
+        return file.toFile().length();
+    }
+
+    /** Verifies all of the file, and opens it. {@code progress} gets the number of bytes of each later read. */
+    DumpLoader open(LongConsumer progress) {
+        try {
+            return new DumpLoader(EncryptedFile.read(file, masterKey, progress));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static void writeArchive(Connection connection, OutputStream out) throws SQLException, IOException {
+    private static void writeArchive(Connection connection, OutputStream out, Fingerprint fingerprint)
+            throws SQLException, IOException {
         ZipOutputStream zip = new ZipOutputStream(out);
         zip.setLevel(Deflater.BEST_SPEED);  // most bytes are hashes and keys
         zip.putNextEntry(new ZipEntry(VERSION_ENTRY));
         zip.write(Integer.toString(SchemaVersion.read(connection, Schema.DIRECTORY).current()).getBytes(US_ASCII));
+        OutputStream rows = new BufferedOutputStream(zip, BUFFER_BYTES);
         for (String table : DirectoryTables.dumped(connection)) {
             zip.putNextEntry(new ZipEntry(table));
-            TableText.write(connection, table, zip);
+            TableText.write(connection, table, rows, fingerprint);
+            rows.flush();
         }
         zip.finish();
-    }
-
-    private static int readVersion(ZipInputStream zip) throws IOException {
-        zip.getNextEntry();
-        return Integer.parseInt(new String(zip.readNBytes(MAX_VERSION_BYTES), US_ASCII));
-    }
-
-    private static String names(List<String> tables) {
-        return tables.stream().map(DirectoryTables::qualified).collect(joining(", "));
     }
 }

@@ -5,30 +5,29 @@ import static apidrive.common.problem.Problem.NO_FREE_SLOT;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 import apidrive.common.job.Job;
 import apidrive.common.problem.ProblemException;
 import com.google.common.collect.Comparators;
 
 /**
- * Dumps the directory whenever it has changed, as often as the cost allows, and has the dump sent to other nodes. The
- * first step dumps at once, and so does a step that an administrator requests. Only the work of a successful dump
- * counts as cost, so slow peers and failures do not make dumps rarer. Thread-safe.
+ * Dumps the directory whenever it has changed, at the {@link DumpPace}, and has the dump sent to other nodes. A step
+ * that an administrator requests dumps at once. Thread-safe.
  */
 public final class DumpJob implements Job {
     /** The time between two steps, and so the shortest time between two dumps. */
     static final Duration POLL = Duration.ofSeconds(10);
-    private static final Duration MAX_PAUSE = Duration.ofHours(1);
-    private static final int INTERVAL_FACTOR = 20;  // reading the directory takes a twentieth of the time
+    /** The longest wait after a failure, and the shortest between two checks of a directory that seems idle. */
+    private static final Duration RECHECK = Duration.ofHours(1);
+    private static final long MAX_BYTES_AT_STOP = 200_000_000;  // takes about 20 seconds; systemd waits for 45
 
     private final DumpWriter writer;
     private final DumpSender sender;
     private Optional<SignedDump> last = Optional.empty();
     private Optional<ProblemException> lackOfRoom = Optional.empty();  // if that has stopped the last dump
     private String writeCounter = "";  // as it was just before the last check
-    private Instant checkedAt = Instant.MIN;
-    private Duration interval = POLL;  // from the start of one attempt to that of the next
-    private Duration longestReading = Duration.ZERO;
+    private Instant attemptedAt = Instant.MIN;
     private Instant nextStep = Instant.MIN;
 
     public DumpJob(DumpWriter writer, DumpSender sender) {
@@ -43,22 +42,23 @@ public final class DumpJob implements Job {
 
     @Override
     public String description() {
-        return "Stores a dump of all accounts, folders and files on three servers whenever they have changed";
+        return "Stores a dump of all accounts, folders and files on three servers after they have changed";
     }
 
     @Override
     public synchronized Duration step(Instant now) {
-        boolean isRequested = now.isBefore(nextStep) || now.isBefore(checkedAt);  // or the clock was set back
+        boolean isRequested = now.isBefore(nextStep) || now.isBefore(attemptedAt);  // or the clock was set back
         nextStep = Instant.MIN;  // a retry after a failure is no request
         String counter = writer.writeCounter();
         boolean hasWrites = !counter.equals(writeCounter);
         if (hasWrites) {
             writer.markChanged();
         }
-        // The hourly check covers a server whose statistics are switched off.
-        if (isRequested || hasWrites && !now.isBefore(checkedAt.plus(interval))
-                || !now.isBefore(checkedAt.plus(MAX_PAUSE))) {
-            checkedAt = now;
+        DumpPace pace = writer.pace();
+        // The check without writes covers a server whose statistics are switched off.
+        Duration pause = hasWrites ? Comparators.min(Comparators.max(pace.interval(), POLL), RECHECK) : RECHECK;
+        if (isRequested || pace.remaining().isZero() && !now.isBefore(attemptedAt.plus(pause))) {
+            attemptedAt = now;
             lackOfRoom = Optional.empty();
             try {
                 dumpNow();
@@ -68,9 +68,12 @@ public final class DumpJob implements Job {
             }
             writeCounter = counter;
         } else {
-            if (!hasWrites && !now.isBefore(checkedAt.plus(interval))) {
-                writer.recordNextDump(POLL.plus(longestReading));
+            if (!hasWrites || !pace.remaining().isZero()) {
+                writer.recordNextDump(POLL.plus(pace.untilNextEnds()));
             }
+            // Another node, a command or an earlier process may have made the last dump.
+            last = writer.dumpedAt()
+                    .flatMap(at -> last.filter(dump -> dump.at().equals(at)).or(() -> writer.findHere(at)));
             last.ifPresent(this::send);
             if (hasWrites && lackOfRoom.isPresent()) {
                 throw lackOfRoom.get();  // the admin page shows only the failure of the last step
@@ -80,12 +83,17 @@ public final class DumpJob implements Job {
         return POLL;
     }
 
-    /** Dumps the directory unless the last dump has all changes, and waits for the copies. Returns their number. */
-    public synchronized int dumpNow() {
+    /**
+     * Dumps the last changes before a stop, and waits for the copies. Returns their number; empty if the last dump
+     * was so large that the stop cannot wait for another.
+     */
+    public synchronized OptionalInt dumpBeforeStop() {
+        return writer.pace().lastBytes() > MAX_BYTES_AT_STOP ? OptionalInt.empty() : OptionalInt.of(dumpNow());
+    }
+
+    private int dumpNow() {
         last = Optional.of(writer.dumpIfChanged(sender::store));
-        interval = Comparators.min(writer.readingTime().multipliedBy(INTERVAL_FACTOR), MAX_PAUSE);
-        longestReading = Comparators.max(longestReading, writer.readingTime());
-        writer.recordNextDump(interval.plus(longestReading));
+        writer.recordNextDump(POLL.plus(writer.pace().untilNextEnds()));
         return send(last.get());
     }
 

@@ -2,6 +2,7 @@ package apidrive.directory.dumps;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.LongConsumer;
 
 import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
@@ -30,30 +31,39 @@ public record DumpRestore(Dump dump, Migrations migrations) {
     }
 
     /**
-     * Replaces the directory, if the database has one, and leaves the schema as this build needs it; see
-     * {@link Dump#load}. All of that is part of the open transaction of {@code owner}, which is safe to retry.
+     * Replaces the directory, if the database has one, and leaves the schema as this build needs it. No node uses it
+     * until {@link Adoption#adopt}. All of that is part of the transaction of {@code owner}, which is safe to retry.
+     * Call this first in it: the dump is verified before the first statement, which may take too long for an idle
+     * transaction.
      *
-     * @param runner the role of the nodes
+     * @param runner   the role of the nodes
+     * @param progress gets numbers of bytes as they are loaded, which add up to nearly the {@link Dump#size}
      */
-    public void run(Connection owner, String runner) throws SQLException {
-        int dumped = dump.schemaVersion();
-        requireKnown(dumped, owner);
-        migrations.takeTurn(owner);
-        int present = SchemaVersion.read(owner, Schema.DIRECTORY).current();
-        if (present == dumped) {
-            dump.load(owner);
-        } else {
-            if (present > 0) {
-                Sql.run(owner, DROP_SCHEMA);
-            }
-            migrations.applyUpTo(owner, dumped);
-            dump.load(owner);
-            Adoption.advanceSequences(owner, 1);  // a migration may add rows
+    public void run(Connection owner, String runner, LongConsumer progress) throws SQLException {
+        try (DumpLoader loader = dump.open(progress)) {
+            load(loader, owner);
         }
         TimeLimit.runDeferredTriggers(owner);  // a table with waiting triggers cannot be altered
         migrations.apply(owner, runner);
         Ledger.recount(owner);
         GuardedClock.startRestored(owner);
+    }
+
+    private void load(DumpLoader loader, Connection owner) throws SQLException {
+        int dumped = loader.schemaVersion();
+        requireKnown(dumped, owner);
+        migrations.takeTurn(owner);
+        int present = SchemaVersion.read(owner, Schema.DIRECTORY).current();
+        if (present == dumped) {
+            loader.load(owner);
+        } else {
+            if (present > 0) {
+                Sql.run(owner, DROP_SCHEMA);
+            }
+            migrations.applyUpTo(owner, dumped);
+            loader.load(owner);
+            Adoption.advanceSequences(owner, 1);  // a migration may add rows
+        }
     }
 
     private void requireKnown(int dumped, Connection any) throws SQLException {

@@ -12,11 +12,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import com.google.common.collect.Streams;
-
 /**
  * Decides which dumps of a directory a node keeps. Ages count from the newest dump, and only hours and days that have
- * a dump count. So the node's own clock does not matter, and a drive that was switched off loses no dumps.
+ * a dump count. So the node's own clock does not matter, and a drive that was switched off loses no dumps. Of
+ * large dumps it keeps one a day, besides the newest ones.
  */
 final class DumpRetention {
     private static final Duration ALL_WITHIN = Duration.ofMinutes(5);
@@ -72,8 +71,9 @@ final class DumpRetention {
                 dump -> lastWeek.contains(dump) ? Long.highestOneBit(dump.size()) : Long.MAX_VALUE);
         Stream<SignedDump> days = Stream.of(within(EARLIER_EPOCHS, sorted.get(0), complete).toList(), sorted)
                 .flatMap(dumps -> newestOfEach(ChronoUnit.DAYS, dumps).limit(DAYS));
-        return Streams.concat(days.sorted(smallFirst), newestOfEach(ChronoUnit.HOURS, sorted).limit(HOURS),
+        Stream<SignedDump> finer = Stream.concat(newestOfEach(ChronoUnit.HOURS, sorted).limit(HOURS),
                 within(ALL_WITHIN, sorted.get(0), sorted));
+        return Stream.concat(days.sorted(smallFirst), finer.filter(dump -> dump.size() <= DumpPace.LARGE_BYTES));
     }
 
     private static Stream<SignedDump> within(Duration age, SignedDump newest, Collection<SignedDump> dumps) {

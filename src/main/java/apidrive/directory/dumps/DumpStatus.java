@@ -10,7 +10,8 @@ import apidrive.common.sql.Instants;
  * How much of the directory is in a dump. Times are those of the directory's database.
  *
  * @param dumpedAt  when the last dump of this epoch began; empty if there is none
- * @param changedAt when the oldest change that is in no dump was noticed, which takes up to 20 seconds; empty if none
+ * @param changedAt when the oldest change that is in no dump was noticed; empty if none. That takes up to 20
+ *                  seconds, or until a running dump has ended
  * @param copies    the number of nodes that are known to have the last dump
  */
 public record DumpStatus(Optional<Instant> dumpedAt, Optional<Instant> changedAt, int copies) {

@@ -19,6 +19,8 @@ import apidrive.cluster.membership.member.NodeKey;
 import apidrive.common.config.TemporaryFiles;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Schema;
+import apidrive.common.sql.WriteCounter;
 import apidrive.common.wire.Digest;
 import apidrive.directory.base.secret.MasterKey;
 
@@ -32,10 +34,13 @@ public final class DumpWriter {
                 ON CONFLICT (only_one) DO UPDATE SET number = old.number + 1
             RETURNING (SELECT epoch FROM directory.identity), number, (SELECT encrypted_key FROM directory.identity),
                       fingerprint, dumped_at""";
-    private static final String MARK_UNCHANGED = "UPDATE directory.dump_status SET changed_at = NULL WHERE number = ?";
+    private static final String MARK_UNCHANGED =
+            "UPDATE directory.dump_status SET changed_at = NULL, checked_at = ? WHERE number = ?";
     private static final String MARK_DUMPED = """
-            UPDATE directory.dump_status SET changed_at = NULL, fingerprint = ?, dumped_at = ?, copies = 1
+            UPDATE directory.dump_status
+               SET changed_at = NULL, fingerprint = ?, dumped_at = ?, checked_at = ?, size = ?, copies = 1
              WHERE number = ?""";
+    private static final String PACE = "SELECT size, COALESCE(checked_at, 'epoch'), now() FROM directory.dump_status";
     private static final String SET_COPIES =
             "UPDATE directory.dump_status SET copies = ? WHERE dumped_at = ? AND copies <> ?";
     private static final String SET_NEXT =
@@ -58,15 +63,16 @@ public final class DumpWriter {
     private final MasterKey masterKey;
     private final LocalDumps local;
 
-    private Duration readingTime = Duration.ZERO;
-
     public DumpWriter(Database directory, MasterKey masterKey, LocalDumps local) {
         this.directory = directory;
         this.masterKey = masterKey;
         this.local = local;
     }
 
-    /** Returns a dump on this node that has all changes: the last one if that does, or else a new one. */
+    /**
+     * Returns a dump on this node that has all changes: the last one if that does, or else a new one. Either way it
+     * reads each row once, into a temporary file.
+     */
     public SignedDump dumpIfChanged() {
         return dumpIfChanged(local::storeFile);
     }
@@ -75,20 +81,19 @@ public final class DumpWriter {
     SignedDump dumpIfChanged(Target target) {
         Begun begun = directory.first(BEGIN, row -> new Begun(row.getLong(1), row.getLong(2), row.getString(3),
                 row.getString(4), Instants.nullable(row, 5))).orElseThrow();
-        Optional<SignedDump> last = local.list().dumps().entrySet().stream().filter(Map.Entry::getValue)
-                .map(Map.Entry::getKey).filter(dump -> begun.dumpedAt().equals(Optional.of(dump.at()))).findAny();
+        Optional<SignedDump> last = begun.dumpedAt().flatMap(this::findHere);
         try {
             Path file = TemporaryFiles.createFile();
             try {
-                Optional<Written> written = directory.inTransaction(connection ->
-                        write(connection, file, last.map(dump -> begun.fingerprint())));
-                if (written.isEmpty()) {
-                    directory.update(MARK_UNCHANGED, begun.number());
-                    return last.orElseThrow();
+                Written written = directory.inTransaction(connection -> write(connection, file));
+                if (last.isPresent() && written.fingerprint().equals(begun.fingerprint())) {
+                    directory.update(MARK_UNCHANGED, written.summary().at(), begun.number());
+                    return last.get();
                 }
-                SignedDump dump = sign(file, written.get().summary(), begun);
+                SignedDump dump = sign(file, written.summary(), begun);
                 target.store(dump, file);
-                directory.update(MARK_DUMPED, written.get().fingerprint(), dump.at(), begun.number());
+                directory.update(MARK_DUMPED, written.fingerprint(), dump.at(), dump.at(), dump.size(),
+                        begun.number());
                 return dump;
             } finally {
                 Files.delete(file);
@@ -98,9 +103,28 @@ public final class DumpWriter {
         }
     }
 
-    /** See {@link Changes#writeCounter}. */
+    /** Returns the dump that began at this time, if this node has its bytes. */
+    Optional<SignedDump> findHere(Instant at) {
+        return local.list().dumps().entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey)
+                .filter(dump -> dump.at().equals(at)).findAny();
+    }
+
+    /** Returns when the last dump of this epoch began, whichever node has made it. */
+    Optional<Instant> dumpedAt() {
+        return DumpStatus.read(directory).dumpedAt();
+    }
+
+    /** Returns the pace that follows from the last dump, by the clock of the directory. */
+    DumpPace pace() {
+        return directory.first(PACE, row ->
+                new DumpPace(row.getLong(1), Duration.between(Instants.instant(row, 2), Instants.instant(row, 3))))
+                .orElse(new DumpPace(0, Duration.ZERO));
+    }
+
+    /** Returns the {@link WriteCounter} of the dumped tables. It also changes for what a fingerprint ignores. */
     String writeCounter() {
-        return directory.autocommit(Changes::writeCounter);
+        return directory.autocommit(connection ->
+                WriteCounter.of(connection, Schema.DIRECTORY, DirectoryTables.dumped(connection)));
     }
 
     /** Records that the directory may have a change that is in no dump. */
@@ -118,20 +142,11 @@ public final class DumpWriter {
         directory.update(SET_NEXT, within.toMillis());
     }
 
-    /** How long the last reading of the directory took. It includes no wait for a standby or a peer. */
-    Duration readingTime() {
-        return readingTime;
-    }
-
-    private Optional<Written> write(Connection connection, Path file, Optional<String> lastFingerprint)
-            throws SQLException {
+    private Written write(Connection connection, Path file) throws SQLException {
         Dump.beginSnapshot(connection);
-        long startNanos = System.nanoTime();
-        String fingerprint = Changes.fingerprint(connection);
-        Optional<Written> written = lastFingerprint.equals(Optional.of(fingerprint)) ? Optional.empty()
-                : Optional.of(new Written(new Dump(file, masterKey).write(connection), fingerprint));
-        readingTime = Duration.ofNanos(System.nanoTime() - startNanos);
-        return written;
+        Fingerprint fingerprint = new Fingerprint();
+        Dump.Summary summary = new Dump(file, masterKey).write(connection, fingerprint);
+        return new Written(summary, fingerprint.text());
     }
 
     private SignedDump sign(Path file, Dump.Summary summary, Begun begun) throws IOException {

@@ -17,6 +17,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import javax.crypto.Cipher;
 import javax.crypto.CipherInputStream;
 import javax.crypto.CipherOutputStream;
@@ -84,8 +85,11 @@ final class EncryptedFile {
         }
     }
 
-    /** Opens the content. Throws IOException if the file is damaged or was written with another master key. */
-    static InputStream read(Path file, MasterKey masterKey) throws IOException {
+    /**
+     * Opens the content. Throws IOException if the file is damaged or was written with another master key.
+     * {@code progress} gets the number of bytes of each read from the result.
+     */
+    static InputStream read(Path file, MasterKey masterKey, LongConsumer progress) throws IOException {
         String fileKey;
         long header;
         long content;
@@ -111,7 +115,7 @@ final class EncryptedFile {
         InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER);
         in.skipNBytes(header);
         byte[] iv = in.readNBytes(IV_BYTES);
-        return new CipherInputStream(new Limited(in, content), cipher(Cipher.DECRYPT_MODE, fileKey, iv));
+        return new CipherInputStream(new Limited(in, content, progress), cipher(Cipher.DECRYPT_MODE, fileKey, iv));
     }
 
     private static byte[] key(String fileKey, String purpose) {
@@ -141,10 +145,12 @@ final class EncryptedFile {
     /** The first {@code left} bytes of a stream. */
     private static final class Limited extends BulkInput {
         private final InputStream in;
+        private final LongConsumer progress;
         private long left;
 
-        private Limited(InputStream in, long left) {
+        private Limited(InputStream in, long left, LongConsumer progress) {
             this.in = in;
+            this.progress = progress;
             this.left = left;
         }
 
@@ -152,6 +158,7 @@ final class EncryptedFile {
         protected int readSome(byte[] into, int offset, int length) throws IOException {
             int read = left == 0 ? -1 : in.read(into, offset, (int) Math.min(length, left));
             left -= Math.max(0, read);
+            progress.accept(Math.max(0, read));
             return read;
         }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
 import apidrive.cluster.transport.PeerClient;
@@ -100,13 +101,18 @@ public final class NetworkDumps {
         return 1 + claimed.filter(epoch -> epoch <= signed + MAX_UNSIGNED_EPOCHS).reduce(signed, Math::max);
     }
 
-    /** Writes the first intact copy of a dump to a file; returns false if there is none. */
-    public boolean download(SignedDump dump, Path file) throws IOException {
+    /**
+     * Writes the first intact copy of a dump to a file; returns false if there is none. {@code progress} gets the
+     * number of bytes of each part.
+     */
+    public boolean download(SignedDump dump, Path file, LongConsumer progress) throws IOException {
         for (DumpHolder holder : holders(dump)) {
             MessageDigest sha256 = Digest.begin("SHA-256");
             try (OutputStream out = new DigestOutputStream(Files.newOutputStream(file), sha256)) {
                 for (int part = 0; part < dump.parts(); part++) {
-                    out.write(holder.fetch(dump.sha256(), part));
+                    byte[] data = holder.fetch(dump.sha256(), part);
+                    out.write(data);
+                    progress.accept(data.length);
                 }
             } catch (ProblemException | PeerFailure | SqlFailure e) {
                 LOG.warn("a copy of a dump cannot be read dump={} cause={}", dump.id(), e.getMessage());

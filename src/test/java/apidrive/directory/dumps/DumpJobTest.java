@@ -38,7 +38,7 @@ class DumpJobTest {
     private final Database directory = new Database(database.runner());
     private final LocalDumps local = new LocalDumps(directory);
     private final DumpWriter writer = new DumpWriter(directory, MASTER, local);
-    private final DumpJob job = new DumpJob(writer, new DumpSender(local, alone(), null, directory));
+    private final DumpJob job = newJob();
 
     @BeforeEach
     void createDirectory() {
@@ -84,20 +84,78 @@ class DumpJobTest {
     }
 
     @Test
-    void neither_a_failure_nor_waiting_lengthens_the_pause() {
-        String store = "CREATE OR REPLACE FUNCTION apidrive.slow() RETURNS trigger LANGUAGE plpgsql "
-                + "AS 'BEGIN PERFORM pg_sleep(0.6); %s; END'";
-        database.execute(store.formatted("RAISE disk_full"));
-        database.execute("CREATE TRIGGER slow AFTER INSERT ON apidrive.directory_dump_part "
-                + "EXECUTE FUNCTION apidrive.slow()");
-        assertThatThrownBy(() -> job.step(NOON)).matches(NO_FREE_SLOT::matches);
-        database.execute(store.formatted("RETURN NULL"));
+    void a_dump_waits_a_minute_for_each_20_mb_or_a_day() {
+        assertThat(new DumpPace(20_000_000, Duration.ZERO).remaining()).hasMinutes(1);
+        assertThat(new DumpPace(DumpPace.LARGE_BYTES, Duration.ofMinutes(10)).remaining()).hasMinutes(40);
+        assertThat(new DumpPace(DumpPace.LARGE_BYTES + 1, Duration.ZERO).remaining()).hasDays(1);
+        assertThat(new DumpPace(DumpPace.LARGE_BYTES, Duration.ofDays(-365)).remaining()).isZero();
+    }
 
-        long startNanos = System.nanoTime();
-        job.step(NOON.plus(DumpJob.POLL));
+    @Test
+    void neither_a_stop_nor_a_start_makes_a_large_dump_early() {
+        changeAfterLargeDump("23 hours");
+        database.execute("UPDATE directory.dump_status SET copies = 0, next_dump_at = NULL");
 
-        assertThat(writer.readingTime()).isLessThan(Duration.ofNanos(System.nanoTime() - startNanos).minusMillis(600));
-        assertThat(local.list().dumps()).containsValue(true);
+        assertThat(job.dumpBeforeStop()).isEmpty();
+        DumpJob restarted = newJob();
+        restarted.step(NOON);
+
+        assertThat(dumps()).hasSize(1);
+        assertThat(DumpStatus.read(directory).copies()).as("the last dump is still sent").isOne();
+        assertThat(database.number("SELECT count(*) FROM directory.dump_status "
+                + "WHERE next_dump_at > checked_at + interval '24:30'")).as("it is not late while it runs").isOne();
+
+        database.execute("UPDATE directory.dump_status SET checked_at = now() - interval '24 hours'");
+        restarted.step(NOON.plus(DumpJob.POLL));
+        assertThat(dumps()).hasSize(2);
+    }
+
+    @Test
+    void an_administrator_gets_a_large_dump_at_once() {
+        changeAfterLargeDump("1 minute");
+
+        job.step(NOON.plusSeconds(1));
+
+        assertThat(dumps()).hasSize(2);
+    }
+
+    @Test
+    void a_failed_large_dump_is_repeated_after_an_hour() {
+        changeAfterLargeDump("24 hours");
+        database.execute("REVOKE INSERT ON apidrive.directory_dump FROM " + TestDatabase.RUNNER);
+        DumpJob restarted = newJob();
+        assertThatThrownBy(() -> restarted.step(NOON)).hasMessageContaining("permission denied");
+        database.execute("GRANT INSERT ON apidrive.directory_dump TO " + TestDatabase.RUNNER);
+
+        restarted.step(NOON.plus(Duration.ofMinutes(59)));
+        assertThat(dumps()).hasSize(1);
+        restarted.step(NOON.plus(Duration.ofHours(1)));
+        assertThat(dumps()).hasSize(2);
+    }
+
+    @Test
+    void finds_values_that_two_rows_have_swapped() {
+        database.execute("INSERT INTO directory.credential (id, kind, name, hash, administers) "
+                + "VALUES (gen_random_uuid(), 'token', 'new', 'other', false)");
+        SignedDump first = writer.dumpIfChanged();
+        database.execute("UPDATE directory.credential SET name = name WHERE name = 'old'");  // moves the row
+        assertThat(writer.dumpIfChanged()).isEqualTo(first);
+
+        database.execute("UPDATE directory.credential SET name = CASE name WHEN 'old' THEN 'new' ELSE 'old' END");
+
+        assertThat(writer.dumpIfChanged()).isNotEqualTo(first);
+    }
+
+    @Test
+    void keeps_large_dumps_for_a_week_and_one_a_day() {
+        Map<SignedDump, Boolean> all = new HashMap<>();
+        IntStream.range(0, 10 * 24).forEach(hour -> all.put(SignedDump.sign(
+                new Dump.Summary(KEY.id().uuid(), 1, NOON.plus(Duration.ofHours(hour)), 0), hour,
+                new SignedDump.File(Digest.of(new byte[hour]), DumpPace.LARGE_BYTES + 1), KEY, MASTER), true));
+
+        int newest = 3;
+        int furtherDays = 6;
+        assertThat(DumpRetention.kept(all, Long.MAX_VALUE)).hasSize(newest + furtherDays);
     }
 
     @Test
@@ -120,7 +178,7 @@ class DumpJobTest {
                 INSERT INTO directory.heartbeat VALUES (gen_random_uuid(), 1)""");
 
         job.step(NOON.plus(Duration.ofHours(2)));
-        job.dumpNow();
+        job.dumpBeforeStop();
 
         assertThat(dumps()).hasSize(1);
         assertThat(DumpStatus.read(directory).changedAt()).isEmpty();
@@ -216,6 +274,17 @@ class DumpJobTest {
         assertThatThrownBy(() -> new SignedDump(changed)).isInstanceOf(ProblemException.class);
         assertThatThrownBy(() -> local.store(dump.sha256(), 0, new byte[1])).hasMessageContaining("SHA-256");
         assertThat(local.list().dumps()).containsEntry(dump, false);
+    }
+
+    private DumpJob newJob() {
+        return new DumpJob(writer, new DumpSender(local, alone(), null, directory));
+    }
+
+    /** Makes a dump that counts as large and of this age, and then a change. */
+    private void changeAfterLargeDump(String age) {
+        job.step(NOON);
+        database.update("UPDATE directory.dump_status SET size = 2e9, checked_at = now() - ?::interval", age);
+        database.execute("UPDATE directory.credential SET name = 'new'");
     }
 
     private static SmallNetwork alone() {

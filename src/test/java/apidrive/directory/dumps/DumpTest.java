@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Migrations;
@@ -36,6 +37,17 @@ class DumpTest {
             INSERT INTO directory.account (name, display_name, is_group, is_administrator)
             VALUES ('%s', 'Name', false, false)""";
     private static final String ACCOUNTS = "SELECT name FROM directory.account";
+    private static final String DEFINITIONS = """
+            SELECT pg_get_constraintdef(oid) || conname || convalidated FROM pg_constraint
+             WHERE connamespace = 'directory'::regnamespace
+             UNION ALL SELECT indexdef FROM pg_indexes WHERE schemaname = 'directory'
+             UNION ALL SELECT tgname || tgenabled::text FROM pg_trigger WHERE NOT tgisinternal ORDER BY 1""";
+    /** The entries take two batches. Those of the first have a parent in the second. */
+    private static final String ADD_MANY_FOLDERS = """
+            INSERT INTO directory.entry (space, entry, parent, key, stored_at)
+            SELECT 1, 100 + number, CASE WHEN number < %1$d THEN 100 + %1$d ELSE 1 END,
+                   lpad(number || '/', 1000, 'a'), now() FROM generate_series(1, %1$d) AS number"""
+            .formatted(TableText.BATCH_BYTES / 1_000);
 
     private final TestDatabase database = TestDatabase.migrated();
     private Path file;
@@ -60,12 +72,67 @@ class DumpTest {
         write(database);
         database.execute(ACCOUNT.formatted("bob"));
 
-        new Database(database.owner()).run(dump::load);
+        restore(new DumpRestore(dump), database);
 
         assertThat(database.texts(ACCOUNTS)).containsExactly("ada");
         assertThat(database.texts("SELECT action FROM directory.audit")).containsExactly("old");
         assertThat(database.texts("SELECT is_behind FROM directory.identity")).containsExactly("t");
         assertThatThrownBy(() -> database.execute("DELETE FROM directory.audit")).hasMessageContaining("append-only");
+    }
+
+    @Test
+    void a_large_restore_reports_progress_and_leaves_all_keys_and_triggers() {
+        database.execute(ADD_MANY_FOLDERS);
+        List<String> definitions = database.texts(DEFINITIONS);
+        long entries = database.number("SELECT count(*) FROM directory.entry");
+        write(database);
+        LongAdder loaded = new LongAdder();
+
+        new Database(database.owner()).run(
+                connection -> new DumpRestore(dump).run(connection, TestDatabase.RUNNER, loaded::add));
+
+        assertThat(database.texts(DEFINITIONS)).isEqualTo(definitions);
+        assertThat(database.number("SELECT count(*) FROM directory.entry")).isEqualTo(entries);
+        assertThat(database.number("SELECT count(*) FROM directory.changed_entry")).isEqualTo(entries);
+        assertThat(loaded.sum()).isBetween(dump.size() * 3 / 4, dump.size());
+    }
+
+    @Test
+    void a_dump_that_violates_a_foreign_key_changes_nothing() {
+        database.execute("""
+                BEGIN; SET LOCAL session_replication_role = replica;
+                INSERT INTO directory.entry (space, parent, key, stored_at) VALUES (1, 999, 'orphan/', now());
+                COMMIT""");
+        write(database);
+        database.execute("DELETE FROM directory.entry WHERE key = 'orphan/'");
+
+        assertIsRefused("violates foreign key");
+    }
+
+    @Test
+    void a_large_dump_with_a_name_twice_changes_nothing() {
+        String index = database.texts("SELECT pg_get_indexdef('directory.entry_by_parent'::regclass)").get(0);
+        database.execute(ADD_MANY_FOLDERS + """
+                ; DROP INDEX directory.entry_by_parent;
+                UPDATE directory.entry SET key = 'twice/' WHERE entry IN (101, 102)""");
+        write(database);
+        database.execute("DELETE FROM directory.entry WHERE entry = 101");
+        database.execute(index);
+
+        assertIsRefused("could not create unique index");
+    }
+
+    @Test
+    void a_large_restore_keeps_the_view_and_the_index_of_a_dba() {
+        database.execute(ADD_MANY_FOLDERS + """
+                ; CREATE VIEW public.needs_the_key AS SELECT key FROM directory.entry GROUP BY entry, space;
+                ALTER TABLE directory.entry ADD CONSTRAINT tuned UNIQUE (entry) WITH (fillfactor = 50)""");
+        List<String> definitions = database.texts(DEFINITIONS);
+        write(database);
+
+        restore(new DumpRestore(dump), database);
+
+        assertThat(database.texts(DEFINITIONS)).isEqualTo(definitions);
     }
 
     @Test
@@ -125,7 +192,7 @@ class DumpTest {
         write(database);
         database.execute("DELETE FROM directory.aa");
 
-        new Database(database.owner()).run(dump::load);
+        restore(new DumpRestore(dump), database);
 
         assertThat(database.number("SELECT count(*) FROM directory.aa")).isOne();
     }
@@ -136,7 +203,7 @@ class DumpTest {
         long[] ids = new long[2];
         for (int round = 0; round < ids.length; round++) {
             long epoch = 2 + round;
-            new Database(database.owner()).run(dump::load);
+            restore(new DumpRestore(dump), database);
             database.execute("INSERT INTO directory.heartbeat VALUES (gen_random_uuid(), 7)");
             new Database(database.owner()).run(connection -> Adoption.adopt(connection, epoch, Duration.ZERO, "test"));
             assertThat(database.number("SELECT epoch FROM directory.identity WHERE NOT is_behind")).isEqualTo(epoch);
@@ -219,7 +286,7 @@ class DumpTest {
             written.join();
         }
 
-        new Database(database.owner()).run(dump::load);
+        restore(new DumpRestore(dump), database);
 
         assertThat(database.texts(ACCOUNTS)).containsExactly("ada");
     }
@@ -244,8 +311,18 @@ class DumpTest {
         assertThatThrownBy(dump::schemaVersion).isInstanceOf(UncheckedIOException.class);
     }
 
+    private void assertIsRefused(String reason) {
+        database.execute(ACCOUNT.formatted("bob"));
+        List<String> definitions = database.texts(DEFINITIONS);
+
+        assertThatThrownBy(() -> restore(new DumpRestore(dump), database)).hasMessageContaining(reason);
+
+        assertThat(database.texts(ACCOUNTS)).containsExactlyInAnyOrder("ada", "bob");
+        assertThat(database.texts(DEFINITIONS)).isEqualTo(definitions);
+    }
+
     private static void restore(DumpRestore restore, TestDatabase target) {
-        new Database(target.owner()).run(connection -> restore.run(connection, TestDatabase.RUNNER));
+        new Database(target.owner()).run(connection -> restore.run(connection, TestDatabase.RUNNER, bytes -> { }));
     }
 
     private void write(TestDatabase from) {

@@ -14,10 +14,10 @@ import apidrive.common.sql.Sql;
 /**
  * Releases the chunks of moved objects. The chunks stay for the restore window, because older backups know only them,
  * and they serve all reads meanwhile. They are released only while all pieces are intact, and none is in a
- * store that is being removed, and not if all dumps since the move have failed. Thread-safe.
+ * store that is being removed, and not while the last dump is older than the move. Thread-safe.
  */
 public final class ChunkReleases {
-    /** Twice the longest pause between dumps of the directory: after this time, a dump knows where new pieces are. */
+    /** After this time, a dump knows where new pieces are, unless the directory is large and dumped only daily. */
     private static final Duration DUMP_DELAY = Duration.ofHours(2);
     private static final Duration RETRY = Duration.ofHours(1);
     private static final String DUE = """
@@ -30,8 +30,9 @@ public final class ChunkReleases {
                             GROUP BY stripe HAVING count(*) > parity_pieces)
               FROM directory.piece_set AS moved WHERE state = 'active' AND release_at <= ?
                AND NOT EXISTS (SELECT FROM directory.dump_status
-                                WHERE ? AND changed_at < now() - interval '110 minutes'
-                                  AND release_at - ? * interval '1 second' > COALESCE(dumped_at, '-infinity'))
+                                WHERE ? AND COALESCE(checked_at, changed_at) < now() - interval '110 minutes'
+                                  AND release_at - ? * interval '1 second'
+                                      > COALESCE(checked_at, dumped_at, '-infinity'))
              ORDER BY release_at LIMIT ? FOR NO KEY UPDATE SKIP LOCKED"""
             .formatted(PieceSet.isInRemovedStore("moved"));
     private static final String SET_RELEASE =

@@ -19,6 +19,7 @@ import apidrive.directory.RowsOnly;
 import apidrive.directory.base.connection.GuardedClock;
 import apidrive.directory.base.secret.MasterKey;
 import apidrive.directory.dumps.Dump;
+import apidrive.directory.dumps.DumpRestore;
 import apidrive.directory.features.move.CrossSpaceMove;
 import apidrive.directory.files.history.HistoryJob;
 import apidrive.directory.files.quota.Ledger;
@@ -26,6 +27,7 @@ import apidrive.directory.files.rewind.Rewind;
 import apidrive.directory.files.rewind.Rewinds;
 import apidrive.directory.files.version.ObjectLock;
 import apidrive.directory.people.account.Accounts;
+import apidrive.testing.TestDatabase;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -258,7 +260,7 @@ class LockedVersionsTest extends RowsOnly {
             dump.write(connection);
         });
 
-        owner.run(dump::load);
+        owner.run(connection -> new DumpRestore(dump).run(connection, TestDatabase.RUNNER, bytes -> { }));
 
         trash.add(path("ada/vault/free"), ada, NONE);
         assertLocked(() -> trash.add(path("ada/vault/locked"), ada, NONE));
