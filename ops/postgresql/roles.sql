@@ -43,6 +43,7 @@ GRANT CONNECT ON DATABASE :"database" TO :"runner";
 -- These settings apply only to the node's roles and database, not to other users of the server.
 ALTER ROLE :"owner" IN DATABASE :"database" SET lock_timeout = '60s';             -- a waiting migration blocks other sessions
 ALTER ROLE :"runner" IN DATABASE :"database" SET statement_timeout = '60s';       -- by then the client has already received a 503
+-- A backup sorts up to 200 bytes for each file, so raise the next limit for a drive of over 50 million files.
 ALTER ROLE :"runner" IN DATABASE :"database" SET temp_file_limit = '10GB';        -- no single request can fill the disk
 ALTER ROLE :"runner" IN DATABASE :"database" SET jit = off;                       -- no statement runs long enough to benefit from JIT
 ALTER ROLE :"runner" IN DATABASE :"database" SET random_page_cost = 1.1;          -- for SSDs; on spinning disks: 4

@@ -36,7 +36,7 @@ import apidrive.directory.dumps.catalog.CatalogItem;
  */
 final class BackupServer implements BackupSource, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofHours(2);  // the node answers after its dump
+    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofHours(12);  // the node answers after its dump
     private static final Duration RENEWAL = Duration.ofMinutes(1);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final int OK = 200;

@@ -27,10 +27,11 @@ public final class Adoption {
              WHERE relnamespace = 'directory'::regnamespace AND relkind = 'r' AND attidentity <> ''""";
     private static final String ADVANCE_SEQUENCE = """
             SELECT setval(pg_get_serial_sequence('%1$s', '%2$s'), (SELECT COALESCE(max(%2$s), 0) + ? FROM %1$s))""";
+    /** In the order of the primary key, so that each page of its index is written once. */
     private static final String CHECK_ALL_PINS = """
             INSERT INTO directory.revived_pin (pin)
             SELECT content FROM directory.content WHERE inline IS NULL
-             UNION SELECT pin FROM directory.part UNION SELECT pin FROM directory.object_pin""";
+             UNION SELECT pin FROM directory.part UNION SELECT pin FROM directory.object_pin ORDER BY 1""";
 
     private record Sequence(String table, String column, long gap) {
     }

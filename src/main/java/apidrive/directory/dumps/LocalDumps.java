@@ -41,6 +41,11 @@ public final class LocalDumps implements DumpHolder {
             INSERT INTO apidrive.directory_dump (sha256, directory, epoch, dumped_at, size, signed)
             VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING""";
     private static final String DELETE = "DELETE FROM apidrive.directory_dump WHERE sha256 = ?";
+    /** Deletes 64 MiB. One statement for all parts of a large dump would time out. */
+    private static final String DELETE_PARTS = """
+            DELETE FROM apidrive.directory_dump_part
+             WHERE sha256 = ?
+               AND number < (SELECT min(number) + 64 FROM apidrive.directory_dump_part WHERE sha256 = ?)""";
     private static final String HAS_BYTES = "SELECT FROM apidrive.directory_dump WHERE sha256 = ? AND is_complete";
     private static final String UNSTORED_SIZE =
             "SELECT size FROM apidrive.directory_dump WHERE sha256 = ? AND NOT is_complete";
@@ -94,11 +99,19 @@ public final class LocalDumps implements DumpHolder {
             Set<SignedDump> kept = dumps.isEmpty() ? Set.of() : selectKept(dumps);
             for (SignedDump old : dumps.keySet()) {
                 if (!kept.contains(old)) {
-                    Sql.run(connection, DELETE, old.sha256().bytes());
+                    delete(connection, old.sha256().bytes());
                 }
             }
             return kept.contains(dump);
         });
+    }
+
+    private static void delete(Connection connection, byte[] sha256) throws SQLException {
+        boolean mayHaveParts = Sql.exists(connection, LOCK, sha256);
+        while (mayHaveParts) {
+            mayHaveParts = Sql.run(connection, DELETE_PARTS, sha256, sha256) > 0;
+        }
+        Sql.run(connection, DELETE, sha256);
     }
 
     private Set<SignedDump> selectKept(Map<SignedDump, Boolean> dumps) {

@@ -1,11 +1,15 @@
 package apidrive.directory.dumps;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 
 import apidrive.common.name.Printable;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
+import apidrive.common.sql.Sql;
+import apidrive.common.sql.TimeLimit;
 import apidrive.common.text.Formats;
 
 /**
@@ -32,9 +36,14 @@ public record LostChanges(long files, long audited, List<String> revocations) {
              ORDER BY at""";
 
     public static LostChanges since(Database directory, Instant dump) {
-        return new LostChanges(directory.first(FILES, row -> row.getLong(1), dump).orElseThrow(),
-                directory.first(AUDITED, row -> row.getLong(1), dump).orElseThrow(),
-                directory.rows(REVOCATIONS, row -> Formats.utc(Instants.instant(row, 1)) + " "
+        return directory.inTransaction(connection ->
+                TimeLimit.extend(connection, Dump.MAX_STATEMENT, same -> read(same, dump)));
+    }
+
+    private static LostChanges read(Connection connection, Instant dump) throws SQLException {
+        return new LostChanges(Sql.first(connection, FILES, row -> row.getLong(1), dump).orElseThrow(),
+                Sql.first(connection, AUDITED, row -> row.getLong(1), dump).orElseThrow(),
+                Sql.rows(connection, REVOCATIONS, row -> Formats.utc(Instants.instant(row, 1)) + " "
                         + row.getString(2) + " " + Printable.of(row.getString(3)), dump, dump));
     }
 }

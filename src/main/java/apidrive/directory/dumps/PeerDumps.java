@@ -44,7 +44,9 @@ public final class PeerDumps implements DumpHolder {
     private static final String STORE = "/api/peer/store-dump";
     private static final String FETCH = "/api/peer/fetch-dump";
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(3);  // a node that starts waits this long
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);  // the last part waits for the hash of all
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    /** The answer to the last part waits for the hash of all. This is the time for each of them, on a slow disk. */
+    private static final Duration HASH_TIME = Duration.ofMillis(100);
     private static final int PARALLEL_CALLS = 32;
     private static final int PART_HEADER = Digest.BYTES + Integer.BYTES;
     private static final int MAX_LIST_BYTES =
@@ -117,7 +119,8 @@ public final class PeerDumps implements DumpHolder {
 
     @Override
     public void store(Digest dump, int part, byte[] data) {
-        call(STORE, ByteBuffer.allocate(PART_HEADER + data.length).put(dump.bytes()).putInt(part).put(data).array());
+        byte[] body = ByteBuffer.allocate(PART_HEADER + data.length).put(dump.bytes()).putInt(part).put(data).array();
+        client.call(url, STORE, body, TIMEOUT.plus(HASH_TIME.multipliedBy(part)), SignedDump.PART_BYTES);
     }
 
     @Override

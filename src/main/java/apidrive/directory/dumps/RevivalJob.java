@@ -80,8 +80,9 @@ public final class RevivalJob implements Job {
         if (peers.isEmpty()) {
             return IDLE;
         }
-        if (!lastPeers.containsAll(peers.get())) {
-            pins.expedite();  // the node that has come may have the missing chunks, or remember releases
+        // A node that has come may have the missing chunks, or remember releases.
+        if (!lastPeers.containsAll(peers.get()) && pins.expedite()) {
+            return Duration.ZERO;
         }
         lastPeers = peers.get();
         List<Due> due = pins.due(now, BATCH);

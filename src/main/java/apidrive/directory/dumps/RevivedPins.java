@@ -18,6 +18,10 @@ import apidrive.common.wire.Digest;
 
 /** The pins of a restored or adopted directory that are not yet known to have their copies. Thread-safe. */
 public final class RevivedPins {
+    /** Counts end here, because a restore leaves a row for each file, and the health check counts often. */
+    public static final int MAX_COUNT = 10_000;
+    static final int EXPEDITE_BATCH = 10_000;  // rows in a transaction
+
     private static final String DUE = """
             SELECT pin, is_lost, object_pin.root, file.root FROM (
                 SELECT pin, is_lost FROM directory.revived_pin WHERE due_at <= ? ORDER BY due_at LIMIT ?) AS due
@@ -29,15 +33,20 @@ public final class RevivedPins {
                                        WHERE space = found.space AND pin = due.pin
                                          AND state = 'active' AND release_at IS NULL) LIMIT 1) AS file ON true""";
     private static final String COUNT = """
-            SELECT count(*) FILTER (WHERE lacks_copies AND NOT is_lost), count(*) FILTER (WHERE is_lost AND (
-                       EXISTS (SELECT FROM directory.content WHERE content = revived.pin)
-                    OR EXISTS (SELECT FROM directory.part WHERE pin = revived.pin)
-                    OR EXISTS (SELECT FROM directory.object_pin WHERE pin = revived.pin)))
-              FROM directory.revived_pin AS revived""";
+            SELECT (SELECT count(*) FROM (
+                        SELECT FROM directory.revived_pin WHERE lacks_copies AND NOT is_lost LIMIT %1$d) AS unchecked),
+                   (SELECT count(*) FROM (
+                        SELECT FROM directory.revived_pin AS revived WHERE lacks_copies AND is_lost AND (
+                               EXISTS (SELECT FROM directory.content WHERE content = revived.pin)
+                            OR EXISTS (SELECT FROM directory.part WHERE pin = revived.pin)
+                            OR EXISTS (SELECT FROM directory.object_pin WHERE pin = revived.pin))
+                         LIMIT %1$d) AS lost)""".formatted(MAX_COUNT);
     private static final String DELETE = "DELETE FROM directory.revived_pin WHERE pin = ANY (?)";
     private static final String POSTPONE =
             "UPDATE directory.revived_pin SET lacks_copies = ?, is_lost = ?, due_at = ? WHERE pin = ANY (?)";
-    private static final String EXPEDITE = "UPDATE directory.revived_pin SET due_at = 'epoch' WHERE due_at > 'epoch'";
+    private static final String EXPEDITE = """
+            UPDATE directory.revived_pin SET due_at = 'epoch' WHERE pin = ANY (ARRAY(
+                   SELECT pin FROM directory.revived_pin WHERE due_at > 'epoch' ORDER BY due_at LIMIT ?))""";
     /** Foreign keys pass a content's new id on to its versions and parts. */
     private static final List<String> REPLACE_OWNER = List.of(
             "UPDATE directory.content SET content = directory.claim_pin(?) WHERE content = ?",
@@ -66,7 +75,7 @@ public final class RevivedPins {
     }
 
     /**
-     * Numbers of contents, parts and objects.
+     * Numbers of contents, parts and objects, each up to {@link #MAX_COUNT}.
      *
      * @param unchecked those that may lack copies
      * @param lost      those of which a chunk is on no node
@@ -81,16 +90,18 @@ public final class RevivedPins {
     }
 
     public Counts count() {
-        return directory.first(COUNT, row -> new Counts(row.getLong(1), row.getLong(2))).orElseThrow();
+        return directory.inTransactionByIndex(connection ->
+                Sql.first(connection, COUNT, row -> new Counts(row.getLong(1), row.getLong(2))).orElseThrow());
     }
 
     List<Due> due(Instant now, int limit) {
         return directory.inTransactionByIndex(connection -> Sql.rows(connection, DUE, RevivedPins::due, now, limit));
     }
 
-    /** Makes all postponed checks due. */
-    void expedite() {
-        directory.update(EXPEDITE);
+    /** Makes a batch of postponed checks due; returns whether more may be waiting. */
+    boolean expedite() {
+        return directory.inTransactionByIndex(connection ->
+                Sql.run(connection, EXPEDITE, EXPEDITE_BATCH) == EXPEDITE_BATCH);
     }
 
     /** Ends the check of these pins. */

@@ -159,6 +159,22 @@ class DumpJobTest {
     }
 
     @Test
+    void deletes_a_dump_in_statements_of_64_parts() {
+        local.announce(dump(KEY, 1, 1, NOON));
+        database.execute("""
+                INSERT INTO apidrive.directory_dump_part
+                SELECT sha256, generate_series(0, 199), '' FROM apidrive.directory_dump;
+                CREATE FUNCTION apidrive.refuse() RETURNS trigger LANGUAGE plpgsql
+                    AS 'BEGIN ASSERT (SELECT count(*) FROM gone) <= 64; RETURN NULL; END';
+                CREATE TRIGGER refuse AFTER DELETE ON apidrive.directory_dump_part REFERENCING OLD TABLE AS gone
+                    EXECUTE FUNCTION apidrive.refuse()""");
+
+        local.announce(dump(KEY, 1, 2, NOON.plus(Duration.ofMinutes(10))));
+
+        assertThat(database.number("SELECT count(*) FROM apidrive.directory_dump_part")).isZero();
+    }
+
+    @Test
     void an_idle_directory_is_not_late_while_the_job_runs() {
         DumpCheck check = new DumpCheck(directory, () -> 1);
         job.step(NOON);

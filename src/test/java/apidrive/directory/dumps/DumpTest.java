@@ -136,6 +136,18 @@ class DumpTest {
     }
 
     @Test
+    void pins_are_counted_and_made_due_in_bounded_steps() {
+        database.update("""
+                INSERT INTO directory.revived_pin (pin, due_at)
+                SELECT gen_random_uuid(), now() FROM generate_series(0, ?)""", RevivedPins.EXPEDITE_BATCH);
+        RevivedPins pins = new RevivedPins(new Database(database.runner()));
+
+        assertThat(pins.count()).isEqualTo(new RevivedPins.Counts(RevivedPins.MAX_COUNT, 0));
+        assertThat(List.of(pins.expedite(), pins.expedite())).containsExactly(true, false);
+        assertThat(database.number("SELECT count(*) FROM directory.revived_pin WHERE due_at > 'epoch'")).isZero();
+    }
+
+    @Test
     void a_restore_counts_the_ledger_anew() {
         String object = """
                 INSERT INTO directory.object_pin (pin, root, size, uploader, owner, stored_at)

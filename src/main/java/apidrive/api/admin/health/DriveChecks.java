@@ -41,12 +41,16 @@ public final class DriveChecks {
     public static Check restoredFiles(RevivedPins.Counts restored) {
         if (restored.lost() > 0) {
             return Check.critical(
-                    Phrases.count(restored.lost(), "restored file lacks its bytes", "restored files lack their bytes"),
+                    count(restored.lost(), "restored file lacks its bytes", "restored files lack their bytes"),
                     "No server that answers has them. Start the servers that are away; 'apidrive fsck' names the "
                     + "files.");
         }
         return restored.unchecked() == 0 ? Check.ok("No restored file waits for its check") : Check.unknown(
-                Phrases.count(restored.unchecked(), "restored file", "restored files") + " may lack copies",
+                count(restored.unchecked(), "restored file", "restored files") + " may lack copies",
                 "The servers are checking them, and make the missing copies. Keep all servers running.");
+    }
+
+    private static String count(long restored, String one, String many) {
+        return (restored == RevivedPins.MAX_COUNT ? "At least " : "") + Phrases.count(restored, one, many);
     }
 }

@@ -9,7 +9,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -17,13 +16,13 @@ import java.util.stream.Stream;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
+import apidrive.directory.dumps.Dump;
 
 /**
  * Lists all stored bytes that the directory needs, wherever they are: those of all versions, the trash, parts, objects
  * and unfinished uploads. The list is a file, because it can be larger than the memory.
  */
 public final class BackupCatalog {
-    static final Duration MAX_SORT = Duration.ofHours(1);  // no row arrives meanwhile
     private static final int FETCH_ROWS = 1_000;
     /** The content of a multipart upload stores only the list of its parts. Inline contents are in the dump. */
     private static final String ITEMS = """
@@ -51,7 +50,7 @@ public final class BackupCatalog {
      * {@link CatalogItem#bytes}. The connection must be in a transaction.
      */
     public static long write(Connection connection, Path file) throws SQLException {
-        return TimeLimit.extend(connection, MAX_SORT, same -> writeItems(same, file));
+        return TimeLimit.extend(connection, Dump.MAX_STATEMENT, same -> writeItems(same, file));
     }
 
     private static long writeItems(Connection connection, Path file) throws SQLException {

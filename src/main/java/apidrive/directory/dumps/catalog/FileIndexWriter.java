@@ -18,14 +18,18 @@ import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.Digest;
 import apidrive.directory.base.secret.MasterKey;
+import apidrive.directory.dumps.Dump;
 import apidrive.directory.dumps.SpaceLeavingOutput;
 
 /** Writes a {@link FileIndex}. */
 public final class FileIndexWriter {
     private static final int BLOCK_CHARACTERS = 256 << 10;  // about 800 files
-    /** Has the columns of {@link IndexedEntry.Field}. Ids have a fixed length, so they sort like their numbers. */
+    /**
+     * Has the columns of {@link IndexedEntry.Field}. Ids have a fixed length, so they sort like their numbers. It
+     * sorts only the entries, and then looks up the rest, because whole rows may exceed temp_file_limit.
+     */
     private static final String ROWS = """
-            SELECT encode(int4send(place.space) || int8send(place.parent), 'hex'), place.key,
+            SELECT encode(int4send(place_space) || int8send(place_parent), 'hex'), place_key,
                    encode(int4send(entry.space) || int8send(entry.entry), 'hex'),
                    COALESCE(mtime, extract(epoch FROM COALESCE(version.stored_at, entry.stored_at)))::text,
                    size::text, executable::text, media_type, headers::text, metadata::text, content.content::text,
@@ -35,15 +39,19 @@ public final class FileIndexWriter {
                                       chr(10) ORDER BY number)
                       FROM directory.part
                      WHERE multipart_tag IS NOT NULL AND (part.space, part.content) = (content.space, content.content))
-              FROM directory.entry JOIN directory.space ON space.space = entry.space
-              LEFT JOIN directory.version
-                     ON (version.space, version.entry, version.version) = (entry.space, entry.entry, entry.version)
-              LEFT JOIN directory.content ON (content.space, content.content) = (version.space, version.content),
-                   LATERAL (SELECT CASE WHEN parent IS NULL THEN 0 ELSE entry.space END, COALESCE(parent, 0),
-                                   CASE WHEN parent IS NULL THEN space.name || '/' ELSE entry.key END
-                           ) AS place (space, parent, key)
-             WHERE entry.parent IS NOT NULL OR entry.key = '/'
-             ORDER BY place.space, place.parent, place.key""";
+              FROM (SELECT space, entry, version, stored_at, COALESCE(parent, 0) AS place_parent,
+                           CASE WHEN parent IS NULL THEN 0 ELSE space END AS place_space,
+                           CASE WHEN parent IS NULL THEN name || '/' ELSE key END AS place_key
+                      FROM directory.entry JOIN directory.space USING (space) WHERE parent IS NOT NULL OR key = '/'
+                     ORDER BY place_space, place_parent, place_key OFFSET 0) AS entry
+              LEFT JOIN LATERAL (
+                   SELECT * FROM directory.version
+                    WHERE (space, entry, version) = (entry.space, entry.entry, entry.version) OFFSET 0
+                   ) AS version ON true
+              LEFT JOIN LATERAL (
+                   SELECT * FROM directory.content
+                    WHERE (space, content) = (version.space, version.content) OFFSET 0) AS content ON true
+             ORDER BY place_space, place_parent, place_key""";
 
     private final ZipOutputStream zip;
     private final MasterKey masterKey;
@@ -57,7 +65,7 @@ public final class FileIndexWriter {
 
     /** Writes the index of all spaces. The connection must be in a transaction. */
     public static void write(Connection connection, Path file, MasterKey masterKey) throws SQLException {
-        TimeLimit.extend(connection, BackupCatalog.MAX_SORT, same -> {
+        TimeLimit.extend(connection, Dump.MAX_STATEMENT, same -> {
             try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(new SpaceLeavingOutput(file)))) {
                 zip.setLevel(Deflater.BEST_SPEED);  // only takes back what base64 adds
                 FileIndexWriter writer = new FileIndexWriter(zip, masterKey);

@@ -11,6 +11,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.Digest;
+import apidrive.directory.dumps.Dump;
 
 /** The state of a restore from a backup. While it has a row, no node uses the directory. */
 public final class RestoreRows {
@@ -76,23 +77,28 @@ public final class RestoreRows {
      * forgets the webhooks, whose receivers would take its events for those of the real drive.
      */
     public void finish(Collection<UUID> missing, boolean isRehearsal) {
-        database.run(connection -> {
-            TimeLimit.removeStatementTimeout(connection);
-            if (Sql.run(connection, END) == 0) {
-                return;  // another command has opened the drive, which may have new pieces by now
-            }
-            Array kept = connection.createArrayOf("uuid", missing.toArray());
-            Sql.run(connection, DELETE_PIECES, kept);
-            Sql.run(connection, DELETE_SETS, kept);
-            Sql.run(connection, DELETE_DELETIONS);
-            Sql.run(connection, LOSE_PIECES, isRehearsal);
-            Sql.run(connection, DELETE_STORES, isRehearsal);
-            if (isRehearsal) {
-                Sql.run(connection, DELETE_POLICIES);
-                Sql.run(connection, DELETE_WEBHOOKS);
-            }
-            Sql.run(connection, END_SCHEDULE);
-            Sql.run(connection, SKIP_CHECKS, kept);
-        });
+        database.inTransaction(connection ->
+                TimeLimit.extend(connection, Dump.MAX_STATEMENT, same -> open(same, missing, isRehearsal)));
+    }
+
+    /** Returns false if another command has opened the drive, which may have new pieces by now. */
+    private static boolean open(Connection connection, Collection<UUID> missing, boolean isRehearsal)
+            throws SQLException {
+        if (Sql.run(connection, END) == 0) {
+            return false;
+        }
+        Array kept = connection.createArrayOf("uuid", missing.toArray());
+        Sql.run(connection, DELETE_PIECES, kept);
+        Sql.run(connection, DELETE_SETS, kept);
+        Sql.run(connection, DELETE_DELETIONS);
+        Sql.run(connection, LOSE_PIECES, isRehearsal);
+        Sql.run(connection, DELETE_STORES, isRehearsal);
+        if (isRehearsal) {
+            Sql.run(connection, DELETE_POLICIES);
+            Sql.run(connection, DELETE_WEBHOOKS);
+        }
+        Sql.run(connection, END_SCHEDULE);
+        Sql.run(connection, SKIP_CHECKS, kept);
+        return true;
     }
 }
