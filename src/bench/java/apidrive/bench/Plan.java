@@ -54,6 +54,9 @@ public final class Plan {
             description = "Chunks without bytes in the server that a new one joins; each needs 500 bytes of disk. "
                     + "Default: ${DEFAULT-VALUE}")
     private int chunkRows;
+    @Option(names = "--dump-files", defaultValue = "300000", paramLabel = "files",
+            description = "Files in the directory that is dumped and restored. Default: ${DEFAULT-VALUE}")
+    private int dumpFiles;
     @Option(names = "--network-chunks", defaultValue = "4096", paramLabel = "chunks",
             description = "Chunks in the network of five nodes, three copies of each. Default: ${DEFAULT-VALUE}")
     private int networkChunks;
@@ -143,6 +146,10 @@ public final class Plan {
 
     public int chunkRows() {
         return chunkRows;
+    }
+
+    int dumpFiles() {
+        return dumpFiles;
     }
 
     public int networkChunks() {
