@@ -126,7 +126,7 @@ public final class Node implements AutoCloseable {
         this.context = NodeContext.create(config, nodeDatabase, schema.database());
         this.chunks = new ChunkModule(context);
         this.traffic = ClientTraffic.create(context);
-        this.jobs = new JobRunner(context.clock(), context.activity());
+        this.jobs = new JobRunner(context.clock(), context.activity(), config.timings().minJobWait());
         NodeLoad load = new NodeLoad(chunks.service(), traffic.metrics());
         this.network = new MembershipModule(context, version, () -> loadReport(load));
         context.directory().connect(network.membership(), network.client());
@@ -178,6 +178,10 @@ public final class Node implements AutoCloseable {
 
     Activity activity() {
         return context.activity();
+    }
+
+    JobRunner jobs() {
+        return jobs;
     }
 
     /** The JAX-RS resources and providers. */

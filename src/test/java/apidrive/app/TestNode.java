@@ -24,6 +24,7 @@ import apidrive.common.config.SecretFile;
 import apidrive.common.config.Settings;
 import apidrive.common.config.Timings;
 import apidrive.common.job.Activity;
+import apidrive.common.job.JobRunner;
 import apidrive.directory.base.secret.Secret;
 import apidrive.http.route.Protocol;
 import apidrive.testing.Ports;
@@ -145,7 +146,8 @@ public final class TestNode implements AutoCloseable {
         return new Timings(remove.apply("gossip-period", Timings.DEFAULT.gossipPeriod()),
                 remove.apply("rate-period", Timings.DEFAULT.ratePeriod()),
                 remove.apply("transfer-pause", Timings.DEFAULT.transferPause()),
-                remove.apply("transfer-wait", Timings.DEFAULT.transferWait()));
+                remove.apply("transfer-wait", Timings.DEFAULT.transferWait()),
+                remove.apply("min-job-wait", Timings.DEFAULT.minJobWait()));
     }
 
     private static Map<String, String> keySettings(Map<String, String> settings) {
@@ -216,6 +218,10 @@ public final class TestNode implements AutoCloseable {
 
     Activity activity() {
         return listener.node().activity();
+    }
+
+    public JobRunner jobs() {
+        return listener.node().jobs();
     }
 
     public TestDatabase database() {

@@ -71,6 +71,7 @@ public final class JobRunner implements AutoCloseable {
 
     private final InstantSource clock;
     private final Activity activity;
+    private final Duration minWait;
     private final ScheduledThreadPoolExecutor executor;
     private final List<ScheduledJob> jobs = new ArrayList<>();
 
@@ -81,7 +82,13 @@ public final class JobRunner implements AutoCloseable {
 
     /** Creates a runner whose jobs {@link Job#maySleep may sleep} while {@code activity} is idle. */
     public JobRunner(InstantSource clock, Activity activity) {
+        this(clock, activity, Duration.ZERO);
+    }
+
+    /** Creates a runner that waits at least {@code minWait} before each step, unless {@link #runNow} requests it. */
+    public JobRunner(InstantSource clock, Activity activity, Duration minWait) {
         this.clock = clock;
+        this.minWait = minWait;
         this.activity = activity;
         this.executor = new ScheduledThreadPoolExecutor(THREADS, Threads.named("apidrive-job"));
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -156,7 +163,7 @@ public final class JobRunner implements AutoCloseable {
         }
 
         synchronized void schedule(Duration usualWait) {
-            Duration wait = isRequested ? Duration.ZERO : usualWait;
+            Duration wait = isRequested ? Duration.ZERO : Comparators.max(usualWait, minWait);
             try {
                 status = status.withNextRun(clock.instant().plus(wait));
                 isDue = true;
