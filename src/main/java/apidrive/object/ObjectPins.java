@@ -26,7 +26,10 @@ import apidrive.object.write.UncommittedObject;
 
 /** The objects that clients stored without a path: rows of the directory's {@code object_pin}. Thread-safe. */
 public final class ObjectPins implements PinnedObjects {
-    private static final String UPLOADS = "SELECT count(DISTINCT root) FROM directory.object_pin WHERE NOT encrypted";
+    private static final String UPLOADS = """
+            SELECT directory.scale_sample('directory.object_pin', count(DISTINCT root))
+              FROM directory.object_pin TABLESAMPLE SYSTEM (directory.sample_percent('directory.object_pin'))
+             WHERE NOT encrypted""";
     private static final String INSERT = """
             INSERT INTO directory.object_pin (pin, root, size, uploader, owner, stored_at, ends_at)
             VALUES (directory.claim_pin(?), ?, ?, ?, ?, ?, ?)""";
@@ -121,7 +124,7 @@ public final class ObjectPins implements PinnedObjects {
                 .orElseThrow();
     }
 
-    /** Counts the distinct objects that clients stored, without private uploads for files. Reads every row. */
+    /** Counts the distinct objects that clients stored, without private uploads for files; estimates many. */
     public long countUploads() {
         return database.first(UPLOADS, row -> row.getLong(1)).orElseThrow();
     }

@@ -25,11 +25,14 @@ public final class TextIndex {
     private static final String COUNT_BYTES = "UPDATE directory.text_space SET bytes = bytes + ? WHERE space = ?";
     private static final String STATUS = """
             SELECT to_regclass('directory.search_name_by_trigram') IS NOT NULL,
-                   count(*) FILTER (WHERE text IS NOT NULL), count(*) FILTER (WHERE text IS NULL),
-                   (SELECT count(*) FROM directory.text_queue), pg_total_relation_size('directory.text_file'),
+                   directory.scale_sample('directory.text_file', count(text)),
+                   directory.scale_sample('directory.text_file', count(*) - count(text)),
+                   (SELECT directory.scale_sample('directory.text_queue', count(*))
+                      FROM directory.text_queue TABLESAMPLE SYSTEM (directory.sample_percent('directory.text_queue'))),
+                   pg_total_relation_size('directory.text_file'),
                    ARRAY(SELECT name FROM directory.text_space JOIN directory.searchable_space USING (space)
                           WHERE has_text AND bytes >= text_limit ORDER BY name LIMIT 100) AS full_spaces
-              FROM directory.text_file""";
+              FROM directory.text_file TABLESAMPLE SYSTEM (directory.sample_percent('directory.text_file'))""";
 
     /** What has become of a queued entry. Except for {@code UNCHANGED}, its earlier text is deleted. */
     public enum Outcome {
@@ -95,7 +98,7 @@ public final class TextIndex {
         });
     }
 
-    /** Counts all documents, which takes some seconds for millions. */
+    /** Counts the documents; beyond a few thousand, the numbers are estimated from a sample. */
     public Status status() {
         return database.first(STATUS, row -> new Status(row.getBoolean(1), row.getLong(2), row.getLong(3),
                 row.getLong(4), row.getLong(5), Sql.list(row, "full_spaces", String.class))).orElseThrow();
