@@ -77,8 +77,8 @@ class FullDiskIT {
         soon().untilAsserted(() -> {  // a checkpoint may free some space after the first refusal
             Reply answer;
             do {
-                answer = upload(next.getAndIncrement());
-            } while (answer.status() == 201 && next.get() < MAX_FILES);
+                answer = upload(next.get());  // repeats a refused file, because later steps delete it
+            } while (answer.status() == 201 && next.incrementAndGet() < MAX_FILES);
 
             assertThat(answer.status()).as(answer.text()).isEqualTo(507);
             assertThat(answer.text()).contains("disk", "delete files");
