@@ -44,7 +44,9 @@ public final class History {
              WHERE space.space = new.space AND quota IS NULL
                AND (peak IS NULL OR peak_until <= directory.guarded(now())
                     OR (peak, peak_until) < (new.size, new.until))""";
-    private static final String SIZE = "SELECT %s, %s FROM directory.space WHERE space = ? AND NOT %s"
+    private static final String SIZE = """
+            SELECT %s, GREATEST(%s, CASE WHEN quota IS NULL THEN 2 * ?::bigint END)
+              FROM directory.space WHERE space = ? AND NOT %s"""
             .formatted(ESTIMATE, BUDGET, IS_REWINDING.formatted("space.space"));
     private static final String MARK_PARTIAL = """
             WITH ended AS (DELETE FROM directory.right WHERE space = ? AND entry = ?)
@@ -92,9 +94,12 @@ public final class History {
         Sql.run(connection, MARK_PARTIAL, space, file, space, item);
     }
 
-    /** Returns the {@link #ESTIMATE} and the budget; empty if the space has been deleted, or is being rewound. */
-    static Optional<Size> estimate(Connection connection, int space) throws SQLException {
-        return Sql.first(connection, SIZE, row -> new Size(row.getLong(1), row.getLong(2)), space);
+    /**
+     * Returns the {@link #ESTIMATE} and the budget; empty if the space has been deleted, or is being rewound. The
+     * {@code peak} of a count, in bytes, holds for the cut after it, even if the saved peak has ended meanwhile.
+     */
+    static Optional<Size> estimate(Connection connection, int space, long peak) throws SQLException {
+        return Sql.first(connection, SIZE, row -> new Size(row.getLong(1), row.getLong(2)), peak, space);
     }
 
     /** Raises the budget of a space without a quota, if this peak allows more. */

@@ -34,6 +34,7 @@ public final class HistoryJob implements Job {
     private Optional<HistoryVisit> visit = Optional.empty();
     private Instant lastStep = Instant.EPOCH;
     private Instant shortSince;
+    private boolean isForShortage;  // the visit
 
     /** {@code restoreWindow} must be the same as for the directory. {@code capacity} is the drive's, if known. */
     public HistoryJob(Database database, Duration restoreWindow, Supplier<Optional<Capacity>> capacity) {
@@ -74,6 +75,7 @@ public final class HistoryJob implements Job {
     }
 
     private Optional<HistoryVisit> nextVisit(long shortage, Instant now) {
+        isForShortage = shortage > 0;
         return database.inTransactionByIndex(connection ->
                 shortage > 0 ? HistoryQueue.largestInSlots(connection) : HistoryQueue.due(connection, now))
                 .map(space -> new HistoryVisit(database, turns, removal, space, shortage, now));
@@ -95,10 +97,10 @@ public final class HistoryJob implements Job {
                 : PAUSE.plusNanos(PAUSE_FACTOR * (System.nanoTime() - start));
     }
 
-    /** Returns the bytes that the drive lacks for its reserve, and notes since when. */
+    /** Returns the bytes that the drive lacks for its reserve, and notes since when. A cut for them restarts that time. */
     private long missingBytes(Instant now) {
         long missing = capacity.get().map(drive -> drive.total() / RESERVE_DIVISOR - drive.free()).orElse(0L);
-        if (missing <= 0 || shortSince == null) {
+        if (missing <= 0 || shortSince == null || isForShortage) {
             shortSince = missing <= 0 ? null : now;
         }
         return missing;

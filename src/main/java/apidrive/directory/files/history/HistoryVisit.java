@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.TimeLimit;
 import apidrive.directory.files.trash.CleanupTurns;
 import com.google.common.collect.Lists;
 import org.slf4j.Logger;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
 final class HistoryVisit {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryVisit.class);
     private static final int MAX_CUT = 5 * HistoryRemoval.BATCH;  // versions in one step: a few seconds
+    private static final Duration MAX_PAGE_TIME = Duration.ofHours(1);  // a content can have millions of copies
 
     /** What a step has achieved. */
     enum Outcome {
@@ -81,10 +83,10 @@ final class HistoryVisit {
     }
 
     private void readPage(Instant now) {
-        database.inSnapshot(connection -> {
+        database.inSnapshot(transaction -> TimeLimit.extend(transaction, MAX_PAGE_TIME, connection -> {
             count.readPage(connection, now);
             return null;
-        });
+        }));
         if (count.isComplete()) {
             database.inTransactionByIndex(connection -> {
                 History.savePeak(connection, space.number(), count.peak(), now);
@@ -95,7 +97,8 @@ final class HistoryVisit {
     }
 
     private Outcome cut(Instant now) {
-        Optional<History.Size> size = database.inTransactionByIndex(same -> History.estimate(same, space.number()));
+        Optional<History.Size> size =
+                database.inTransactionByIndex(same -> History.estimate(same, space.number(), count.peak().bytes()));
         if (size.isEmpty()) {
             return Outcome.GIVEN_UP;
         }

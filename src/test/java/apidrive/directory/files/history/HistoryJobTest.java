@@ -111,6 +111,25 @@ class HistoryJobTest extends RowsOnly {
         assertThat(history().cutAt()).isPresent();
     }
 
+    @Test
+    void a_peak_that_ends_during_the_visit_still_counts() {
+        spaces.setQuota("ada", Optional.empty(), ADMIN);
+        put(ada, "ada/film", 9_000 * MB, 1);
+        put(ada, "ada/plan", 2_000 * MB, 2_001 * MB);
+        database.execute("""
+                UPDATE directory.space SET peak = NULL, peak_until = NULL;
+                UPDATE directory.version SET stored_at = now() - interval '100 days', first_at = NULL,
+                       retired_at = now() - CASE key WHEN 'film' THEN interval '720:05' ELSE interval '1 day' END
+                  FROM directory.entry
+                 WHERE entry.entry = version.entry AND key IN ('film', 'plan') AND version.version = 1""");
+        passed = Duration.ofMinutes(-10);  // the steps begin before the film's version expires, and end after it
+
+        runUntilIdle();
+
+        assertThat(database.number("SELECT peak FROM directory.space WHERE name = 'ada'")).isGreaterThan(9_000 * MB);
+        assertThat(sizes(ada, "ada/plan")).hasSize(2);
+    }
+
     /** Adds 190 MB of history. */
     private void saveTwentyVersions() {
         IntStream.range(0, 20).forEach(version -> put(ada, "ada/draft", 10 * MB + version));
