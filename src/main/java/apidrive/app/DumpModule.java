@@ -43,7 +43,8 @@ final class DumpModule {
         this.context = context;
         this.dumps = context.keys().master().filter(key -> isClosed).map(key -> directory -> new DumpJob(
                 new DumpWriter(directory, key, local),
-                new DumpSender(local, network.view(), network.client(), directory)));
+                new DumpSender(local, network.view(), network.client(), directory),
+                context.config().directory().restoreWindow()));
         this.revival = new RevivalJob(new RevivedPins(context.jobLock().database()),
                 new RevivalJob.Network(() -> peers(network), releases, storage.replication().locator(),
                         new ObjectRewriter(storage.replication().chunks(), storage.objects().reader()),

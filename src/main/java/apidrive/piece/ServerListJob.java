@@ -50,7 +50,7 @@ public final class ServerListJob implements Job {
             }
             if (row != null && server.isLeaving()) {
                 // a drain must not wait for the whole restore window
-                tables.deletions().expedite(server.id(), now.plus(tables.releases().minRetention()));
+                tables.deletions().expedite(server.id(), now, tables.releases().minRetention());
             }
         }
         return INTERVAL;

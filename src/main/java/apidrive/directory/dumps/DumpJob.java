@@ -24,15 +24,17 @@ public final class DumpJob implements Job {
 
     private final DumpWriter writer;
     private final DumpSender sender;
+    private final Duration restoreWindow;
     private Optional<SignedDump> last = Optional.empty();
     private Optional<ProblemException> lackOfRoom = Optional.empty();  // if that has stopped the last dump
     private String writeCounter = "";  // as it was just before the last check
     private Instant attemptedAt = Instant.MIN;
     private Instant nextStep = Instant.MIN;
 
-    public DumpJob(DumpWriter writer, DumpSender sender) {
+    public DumpJob(DumpWriter writer, DumpSender sender, Duration restoreWindow) {
         this.writer = writer;
         this.sender = sender;
+        this.restoreWindow = restoreWindow;
     }
 
     @Override
@@ -54,10 +56,12 @@ public final class DumpJob implements Job {
         if (hasWrites) {
             writer.markChanged();
         }
-        DumpPace pace = writer.pace();
+        DumpPace pace = writer.pace(restoreWindow);
         // The check without writes covers a server whose statistics are switched off.
         Duration pause = hasWrites ? Comparators.min(Comparators.max(pace.interval(), POLL), RECHECK) : RECHECK;
-        if (isRequested || pace.remaining().isZero() && !now.isBefore(attemptedAt.plus(pause))) {
+        // Another node or process may have made the last dump. Without its bytes, this one cannot replace lost copies.
+        last = writer.dumpedAt().flatMap(at -> last.filter(one -> one.at().equals(at)).or(() -> writer.findHere(at)));
+        if (isRequested || (pace.remaining().isZero() || last.isEmpty()) && !now.isBefore(attemptedAt.plus(pause))) {
             attemptedAt = now;
             lackOfRoom = Optional.empty();
             try {
@@ -71,9 +75,6 @@ public final class DumpJob implements Job {
             if (!hasWrites || !pace.remaining().isZero()) {
                 writer.recordNextDump(POLL.plus(pace.untilNextEnds()));
             }
-            // Another node, a command or an earlier process may have made the last dump.
-            last = writer.dumpedAt()
-                    .flatMap(at -> last.filter(dump -> dump.at().equals(at)).or(() -> writer.findHere(at)));
             last.ifPresent(this::send);
             if (hasWrites && lackOfRoom.isPresent()) {
                 throw lackOfRoom.get();  // the admin page shows only the failure of the last step
@@ -88,12 +89,13 @@ public final class DumpJob implements Job {
      * was so large that the stop cannot wait for another.
      */
     public synchronized OptionalInt dumpBeforeStop() {
-        return writer.pace().lastBytes() > MAX_BYTES_AT_STOP ? OptionalInt.empty() : OptionalInt.of(dumpNow());
+        boolean isLarge = writer.pace(restoreWindow).lastBytes() > MAX_BYTES_AT_STOP;
+        return isLarge ? OptionalInt.empty() : OptionalInt.of(dumpNow());
     }
 
     private int dumpNow() {
         last = Optional.of(writer.dumpIfChanged(sender::store));
-        writer.recordNextDump(POLL.plus(writer.pace().untilNextEnds()));
+        writer.recordNextDump(POLL.plus(writer.pace(restoreWindow).untilNextEnds()));
         return send(last.get());
     }
 

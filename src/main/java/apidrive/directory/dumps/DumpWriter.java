@@ -115,10 +115,10 @@ public final class DumpWriter {
     }
 
     /** Returns the pace that follows from the last dump, by the clock of the directory. */
-    DumpPace pace() {
-        return directory.first(PACE, row ->
-                new DumpPace(row.getLong(1), Duration.between(Instants.instant(row, 2), Instants.instant(row, 3))))
-                .orElse(new DumpPace(0, Duration.ZERO));
+    DumpPace pace(Duration restoreWindow) {
+        return directory.first(PACE, row -> new DumpPace(row.getLong(1),
+                        Duration.between(Instants.instant(row, 2), Instants.instant(row, 3)), restoreWindow))
+                .orElse(new DumpPace(0, Duration.ZERO, restoreWindow));
     }
 
     /** Returns the {@link WriteCounter} of the dumped tables. It also changes for what a fingerprint ignores. */

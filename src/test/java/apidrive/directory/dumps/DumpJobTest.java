@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +24,8 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Digest;
 import apidrive.directory.base.secret.MasterKey;
+import apidrive.directory.features.store.PieceDeletions;
+import apidrive.directory.features.store.StoreStates;
 import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Test;
 class DumpJobTest {
     private static final MasterKey MASTER = new MasterKey(new byte[32]);
     private static final NodeKey KEY = NodeKey.generate(new SecureRandom());
+    private static final Duration WINDOW = Duration.ofDays(2);
     private static final Instant NOON = Instant.parse("2026-01-31T12:00:00Z");
 
     private final TestDatabase database = TestDatabase.migrated();
@@ -84,11 +88,43 @@ class DumpJobTest {
     }
 
     @Test
-    void a_dump_waits_a_minute_for_each_20_mb_or_a_day() {
-        assertThat(new DumpPace(20_000_000, Duration.ZERO).remaining()).hasMinutes(1);
-        assertThat(new DumpPace(DumpPace.LARGE_BYTES, Duration.ofMinutes(10)).remaining()).hasMinutes(40);
-        assertThat(new DumpPace(DumpPace.LARGE_BYTES + 1, Duration.ZERO).remaining()).hasDays(1);
-        assertThat(new DumpPace(DumpPace.LARGE_BYTES, Duration.ofDays(-365)).remaining()).isZero();
+    void a_larger_dump_waits_longer_up_to_a_day() {
+        assertThat(new DumpPace(20_000_000, Duration.ZERO, WINDOW).remaining()).hasMinutes(1);
+        assertThat(new DumpPace(DumpPace.LARGE_BYTES, Duration.ofMinutes(10), WINDOW).remaining()).hasMinutes(40);
+        assertThat(new DumpPace(2 * DumpPace.LARGE_BYTES, Duration.ZERO, WINDOW).remaining()).hasMinutes(200);
+        assertThat(new DumpPace(200 * DumpPace.LARGE_BYTES, Duration.ZERO, WINDOW).remaining()).hasDays(1);
+        assertThat(new DumpPace(DumpPace.LARGE_BYTES, Duration.ofDays(-365), WINDOW).remaining()).isZero();
+    }
+
+    @Test
+    void a_large_dump_waits_at_most_half_the_restore_window() {
+        assertThat(new DumpPace(9 * DumpPace.LARGE_BYTES, Duration.ZERO, Duration.ofHours(6)).interval()).hasHours(3);
+    }
+
+    @Test
+    void a_node_without_the_last_large_dump_makes_a_new_one() {
+        changeAfterLargeDump("1 minute");
+        database.execute("TRUNCATE apidrive.directory_dump CASCADE");
+
+        newJob().step(NOON);
+
+        assertThat(dumps()).hasSize(1);
+    }
+
+    @Test
+    void a_drain_keeps_moved_pieces_until_the_next_dump() {
+        changeAfterLargeDump("1 minute");
+        newJob().step(NOON);
+        UUID server = UUID.randomUUID();
+        new StoreStates(directory).saveServer(server, "http://127.0.0.1:1", "default", true);
+        database.update("INSERT INTO directory.piece_deletion (store, key, due_at) VALUES (?, gen_random_uuid(), ?)",
+                server, NOON.plus(WINDOW));
+
+        new PieceDeletions(directory).expedite(server, NOON, Duration.ofHours(2));
+
+        assertThat(database.number("SELECT extract(epoch FROM due_at)::bigint FROM directory.piece_deletion"))
+                .isBetween(NOON.plus(Duration.ofHours(24)).getEpochSecond(),
+                        NOON.plus(Duration.ofHours(26)).getEpochSecond());
     }
 
     @Test
@@ -293,13 +329,13 @@ class DumpJobTest {
     }
 
     private DumpJob newJob() {
-        return new DumpJob(writer, new DumpSender(local, alone(), null, directory));
+        return new DumpJob(writer, new DumpSender(local, alone(), null, directory), WINDOW);
     }
 
     /** Makes a dump that counts as large and of this age, and then a change. */
     private void changeAfterLargeDump(String age) {
         job.step(NOON);
-        database.update("UPDATE directory.dump_status SET size = 2e9, checked_at = now() - ?::interval", age);
+        database.update("UPDATE directory.dump_status SET size = 6e9, checked_at = now() - ?::interval", age);
         database.execute("UPDATE directory.credential SET name = 'new'");
     }
 

@@ -17,7 +17,7 @@ import apidrive.common.sql.Sql;
  * store that is being removed, and not while the last dump is older than the move. Thread-safe.
  */
 public final class ChunkReleases {
-    /** After this time, a dump knows where new pieces are, unless the directory is large and dumped only daily. */
+    /** After this time, a dump knows where new pieces are, unless the directory is large and so dumped rarely. */
     private static final Duration DUMP_DELAY = Duration.ofHours(2);
     private static final Duration RETRY = Duration.ofHours(1);
     private static final String DUE = """

@@ -53,8 +53,11 @@ public final class PieceDeletions {
              WHERE store = ANY (ARRAY(SELECT store FROM directory.store WHERE store = ? OR space = ?::integer))""";
     private static final String POSTPONE_RESTORED =
             "UPDATE directory.piece_deletion SET due_at = now() + make_interval(days => ?) WHERE NOT is_started";
-    private static final String EXPEDITE =
-            "UPDATE directory.piece_deletion SET due_at = ? WHERE store = ? AND due_at > ? AND NOT is_started";
+    private static final String EXPEDITE = """
+            UPDATE directory.piece_deletion SET due_at = due
+              FROM (SELECT GREATEST(?, ?::timestamptz + (SELECT next_dump_at - checked_at FROM directory.dump_status)))
+                   AS earliest (due)
+             WHERE store = ? AND due_at > due AND NOT is_started""";
     private static final String START = """
             UPDATE directory.piece_deletion SET is_started = true, due_at = ?
              WHERE (store, key) IN (SELECT store, key FROM directory.piece_deletion
@@ -148,9 +151,9 @@ public final class PieceDeletions {
         return database.inTransactionByIndex(connection -> Sql.exists(connection, TOO_MANY, space));
     }
 
-    /** Makes the deletions of a store due by this time at the latest. */
-    public void expedite(UUID store, Instant dueBy) {
-        database.update(EXPEDITE, dueBy, store, dueBy);
+    /** Makes the deletions of a store due after {@code delay}, or after the next dump if that takes longer. */
+    public void expedite(UUID store, Instant now, Duration delay) {
+        database.update(EXPEDITE, now.plus(delay), now, store);
     }
 
     /** Returns a key that is due; the caller may now delete it. Empty if there is none, or during a pause. */
