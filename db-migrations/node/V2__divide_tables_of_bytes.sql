@@ -18,6 +18,7 @@ UPDATE apidrive.table_part SET capacity = GREATEST(capacity, pg_table_size('apid
 
 -- Creates the part with this number, unless it exists. A part of the chunks is the partition of chunk_data with the
 -- negative number. A part of the pieces inherits from piece_data, so queries of that table find its rows too.
+-- It is in the tablespace of the part before it, unless the DBA has set one for chunk_data.
 CREATE FUNCTION apidrive.create_table_part(first_name text, number integer) RETURNS void
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
@@ -30,6 +31,9 @@ BEGIN
     IF NOT FOUND THEN
         RETURN;
     END IF;
+    PERFORM set_config('default_tablespace', tablespace, true) FROM pg_tables
+     WHERE schemaname = 'apidrive' AND tablename = concat_ws('_', first_name, NULLIF(number - 1, 0))
+       AND tablespace IS NOT NULL;
     EXECUTE format('CREATE TABLE apidrive.%I %s WITH (toast.autovacuum_vacuum_scale_factor = 0.02,
                                                       toast.autovacuum_vacuum_cost_limit = 1000)', part_name,
                    CASE first_name

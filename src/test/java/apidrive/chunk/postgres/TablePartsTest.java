@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import apidrive.chunk.ChunkStore;
 import apidrive.chunk.Put;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
 import apidrive.common.wire.Chunk;
@@ -66,6 +67,23 @@ class TablePartsTest {
         release(OLD);
 
         assertIn("chunk_data_0", fillPart(NEW));
+    }
+
+    @Test
+    void a_new_part_goes_to_the_disk_of_the_one_before() {
+        String disk = "disk_" + tenant.number("SELECT pg_backend_pid()");
+        new Database(tenant.superuser()).autocommit(connection -> {
+            Sql.run(connection, "SET allow_in_place_tablespaces = on");
+            return Sql.run(connection, "CREATE TABLESPACE " + disk + " LOCATION ''");
+        });
+        tenant.execute("GRANT CREATE ON TABLESPACE %s TO PUBLIC; ALTER TABLE apidrive.chunk_data_0 SET TABLESPACE %1$s"
+                .formatted(disk));
+
+        fillPart(OLD);
+        fillPart(OLD);
+
+        assertThat(tenant.texts("SELECT tablespace FROM pg_tables WHERE tablename = 'chunk_data_0_1'"))
+                .containsExactly(disk);
     }
 
     @Test
