@@ -25,13 +25,15 @@ COMMENT ON COLUMN apidrive.chunk_sum.prefix IS 'First 16 bits of the lowest id o
 COMMENT ON COLUMN apidrive.chunk_sum.chunks IS 'Number of chunks';
 COMMENT ON COLUMN apidrive.chunk_sum.checksum IS 'XOR of uuid_hash_extended(id, pins) over these chunks';
 
--- Vacuum does not shorten this table, because that takes a lock for which writers would wait.
 CREATE TABLE apidrive.chunk_change (
     prefix   integer  NOT NULL,
     copies   smallint NOT NULL,
     chunks   bigint   NOT NULL,
     checksum bigint   NOT NULL
-) WITH (autovacuum_vacuum_cost_limit = 1000, vacuum_truncate = false);
+) WITH (autovacuum_vacuum_cost_limit = 1000);
+
+-- The table has no key, which would slow each write. Without this, a DBA's publication would forbid deletions.
+ALTER TABLE apidrive.chunk_change REPLICA IDENTITY FULL;
 
 COMMENT ON TABLE apidrive.chunk_change IS 'One row per change of the chunks in a range that chunk_sum does not have yet';
 COMMENT ON COLUMN apidrive.chunk_change.prefix IS 'First 16 bits of the ids';

@@ -41,9 +41,9 @@ public final class LargeServer implements Section {
             SET session_replication_role = replica;
             SET work_mem = '512MB';
             WITH made AS MATERIALIZED (
-                SELECT n, digest, encode(set_byte(set_byte(substring(digest FOR 16), 6, get_byte(digest, 6) & 15 | 128),
-                                                  8, get_byte(digest, 8) & 63 | 128), 'hex')::uuid AS id,
-                       hashint8extended(n / 16, 0) AS pin
+                SELECT n, digest, hashint8extended(n / 16, 0) AS pin,
+                       encode(set_byte(set_byte(substring(digest FOR 16), 6, get_byte(digest, 6) & 15 | 128),
+                                       8, get_byte(digest, 8) & 63 | 128), 'hex')::uuid AS id
                   FROM generate_series(%d::bigint, %d) AS n, sha256(int8send(n)) AS digest),
             chunks AS (
                 INSERT INTO apidrive.chunk

@@ -58,6 +58,15 @@ public final class ChunkSumJob implements SleepingJob {
                      WHERE prefix BETWEEN ? AND ?) AS parts (prefix, copies, chunks, checksum)
              GROUP BY 1, 2
             HAVING sum(chunks) <> 0 OR apidrive.bit_xor(checksum) <> 0""";
+    private static final String CORRECT_COARSE = """
+            INSERT INTO apidrive.chunk_sum AS kept (bits, prefix, copies, chunks, checksum)
+            SELECT 10, prefix & ~63, copies, sum(CASE bits WHEN 16 THEN chunks ELSE -chunks END),
+                   apidrive.bit_xor(checksum)
+              FROM apidrive.chunk_sum WHERE bits IN (10, 16) AND prefix BETWEEN ? & ~63 AND ? | 63
+             GROUP BY 2, 3
+            HAVING sum(CASE bits WHEN 16 THEN chunks ELSE -chunks END) <> 0 OR apidrive.bit_xor(checksum) <> 0
+                ON CONFLICT (bits, prefix, copies) DO UPDATE
+               SET chunks = kept.chunks + EXCLUDED.chunks, checksum = kept.checksum # EXCLUDED.checksum""";
 
     private final Database database;
     private int nextRange;
@@ -93,12 +102,13 @@ public final class ChunkSumJob implements SleepingJob {
         int first = nextRange;
         int last = database.inTransactionByIndex(connection -> Sql.first(connection, LAST_RANGE,
                 row -> row.getInt(1), range(first).first(), RECOUNT_ROWS).orElse(RANGES - 1));
+        nextRange = (last + 1) % RANGES;  // first, so that a damaged page does not stop the recount
         int corrected = database.inTransactionByIndex(connection -> Sql.run(connection, CORRECT,
-                range(first).first(), range(last).last(), first, last, first, last));
+                range(first).first(), range(last).last(), first, last, first, last)
+                + Sql.run(connection, CORRECT_COARSE, first, last));
         if (corrected > 0) {
             LOG.warn("corrected sums that did not match the table apidrive.chunk count={}", corrected);
         }
-        nextRange = (last + 1) % RANGES;
     }
 
     private static IdPrefix range(int number) {

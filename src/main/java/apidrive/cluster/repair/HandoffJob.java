@@ -141,7 +141,7 @@ public final class HandoffJob implements Job {
                 partitions.add(summary.prefix());
             }
         }
-        misplaced = List.copyOf(partitions);
+        misplaced = isDraining ? List.of(IdPrefix.ALL) : List.copyOf(partitions);  // a drain relies on no sum
     }
 
     private boolean isMisplaced(InventoryEntry entry) {

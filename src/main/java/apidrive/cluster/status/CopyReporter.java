@@ -80,8 +80,8 @@ public final class CopyReporter {
     private synchronized CopyReport own() {
         boolean isAlone = network.size() <= 1;
         boolean isRepairing = counts.lacking(runningTime.instant()).chunks() > 0;
-        List<IdPages> suspects = isAlone ? List.of(IdPages.DAMAGED)
-                : List.of(IdPages.DAMAGED, isRepairing || counts.hasSoleCopies() ? IdPages.STORED : IdPages.QUEUED);
+        List<IdPages> suspects = isAlone ? List.of(IdPages.DAMAGED) : isRepairing || counts.hasSoleCopies()
+                ? List.of(IdPages.DAMAGED, IdPages.QUEUED, IdPages.STORED) : List.of(IdPages.DAMAGED, IdPages.QUEUED);
         Map<NodeId, SyncJob.Comparison> comparisons = isRepairing ? sync.comparisons() : Map.of();
         long begin = System.nanoTime();
         Map<UUID, Weakness> pins = new HashMap<>();

@@ -38,6 +38,7 @@ public final class ReplicationStatusCollector {
     private final LatestCheck lastCount = new LatestCheck(Topic.COPIES);
     private volatile Optional<Servers> counted = Optional.empty();  // empty unless all comparisons preceded the count
     private volatile ReplicationStatus last;
+    private volatile Servers lastServers;  // when that count began
     private volatile double share;
     private volatile long queued;  // chunks in the heal queue at the last count
     private final RepairEstimate estimate = new RepairEstimate();
@@ -83,9 +84,9 @@ public final class ReplicationStatusCollector {
         }
     }
 
-    /** Counts like {@link #collect} if that is quick; while the heal queue is long, returns the last count. */
+    /** Counts like {@link #collect} if that is quick, or if the servers have changed; else returns the last. */
     public ReplicationStatus current(Instant now) {
-        return last != null && chunkCounts.hasLongQueue() ? last : collect(now);
+        return servers().equals(lastServers) && chunkCounts.hasLongQueue() ? last : collect(now);
     }
 
     /** Returns the pause after the last {@link #collect}. */
@@ -164,7 +165,9 @@ public final class ReplicationStatusCollector {
 
     private void recount(Instant now) {
         try {
+            Servers servers = servers();
             last = count(now);
+            lastServers = servers;
             lastCount.set(Check.ok("No chunk lacks a copy"), interval());
         } catch (RuntimeException e) {
             lastCount.fail(e);

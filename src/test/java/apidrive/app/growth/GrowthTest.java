@@ -120,7 +120,6 @@ class GrowthTest {
         while (database.number("SELECT count(*) FROM apidrive.chunk_change") > 0) {
             measureStep(node.jobs(), "chunk-sums", meter);
         }
-        database.execute("TRUNCATE apidrive.chunk_change");  // vacuum does not shorten it
         database.execute("VACUUM ANALYZE");
     }
 

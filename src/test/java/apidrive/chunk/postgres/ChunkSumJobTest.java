@@ -68,9 +68,19 @@ class ChunkSumJobTest {
                 ALTER TABLE apidrive.chunk DISABLE TRIGGER record_delete;
                 DELETE FROM apidrive.chunk WHERE pins % 2 = 0""");
 
-        for (int step = 0; step < STEPS_PER_PASS; step++) {
-            job.step(NOON);
-        }
+        runPass();
+
+        assertSummariesMatchRows();
+    }
+
+    @Test
+    void corrects_coarse_and_fine_sums_that_were_lost() {
+        database.execute(INSERT.formatted(1, CHUNKS));
+        runPass();
+        database.execute("DELETE FROM apidrive.chunk_sum WHERE checksum % 3 = 0");
+
+        runPass();
+        runPass();
 
         assertSummariesMatchRows();
     }
@@ -90,6 +100,12 @@ class ChunkSumJobTest {
         writer.join();
         other.join();
         assertSummariesMatchRows();
+    }
+
+    private void runPass() {
+        for (int step = 0; step < STEPS_PER_PASS; step++) {
+            job.step(NOON);
+        }
     }
 
     private static void stepUntilDone(ChunkSumJob job, CompletableFuture<Void> writer) {
