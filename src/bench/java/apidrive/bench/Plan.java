@@ -51,7 +51,7 @@ public final class Plan {
             description = "Small chunks in the large node; the small node gets a tenth. Default: ${DEFAULT-VALUE}")
     private int many;
     @Option(names = "--chunk-rows", defaultValue = "20000000", paramLabel = "chunks",
-            description = "Chunks without bytes in the server that a new one joins; each needs 500 bytes of disk. "
+            description = "Chunks without bytes in the server that a new one joins; each needs 400 bytes of disk. "
                     + "Default: ${DEFAULT-VALUE}")
     private int chunkRows;
     @Option(names = "--dump-files", defaultValue = "300000", paramLabel = "files",

@@ -16,6 +16,7 @@ import apidrive.bench.client.BucketClient;
 import apidrive.bench.client.Parallel;
 import apidrive.bench.client.Payload;
 import apidrive.bench.measure.Markdown;
+import apidrive.bench.measure.Seconds;
 import apidrive.common.sql.Sql;
 import apidrive.postgres.embedded.EmbeddedDatabase;
 import apidrive.postgres.embedded.EmbeddedDirectory;
@@ -38,6 +39,10 @@ final class NodeWithFiles extends ApiDrive {
     private static final int READABLE_STEP = 10;
     private static final int BATCH = 20;  // folders in a transaction
     private static final long POLL_MILLIS = 200;
+    private static final long WATCH_MILLIS = 10_000;
+    private static final int MAX_WATCHES = 30;
+    private static final double CALM_SHARE = 0.1;  // of the time, in statements
+    private static final String BUSY_MILLIS = "SELECT COALESCE(sum(total_exec_time), 0) FROM pg_stat_statements";
 
     /** Only while the servers are filled. */
     private static final Map<String, String> FILL_SETTINGS = Map.of("shared_buffers", "2GB", "wal_buffers", "64MB",
@@ -60,7 +65,7 @@ final class NodeWithFiles extends ApiDrive {
         folders = files / FOLDER_FILES / SIZES.size();
     }
 
-    /** Returns when the node has dumped its directory, which would otherwise slow the first turns. */
+    /** Returns when the node has dumped its directory and its jobs are calm; they would slow the first turns. */
     @Override
     void start() throws Exception {
         super.start();
@@ -79,6 +84,7 @@ final class NodeWithFiles extends ApiDrive {
         whileStopped(this::fill);
         runOnBoth("CREATE EXTENSION IF NOT EXISTS pg_stat_statements");
         summary += "; " + awaitDump();
+        summary += Markdown.format("; the jobs needed %.0f s more", Seconds.of(this::awaitCalm));
         System.err.println(name() + ": " + summary);
     }
 
@@ -144,6 +150,27 @@ final class NodeWithFiles extends ApiDrive {
                 Thread.sleep(POLL_MILLIS);
             }
         }
+    }
+
+    /** After the fill, the jobs count and verify all files once. */
+    private void awaitCalm() throws Exception {
+        for (int watch = 0; watch < MAX_WATCHES; watch++) {
+            double before = busyMillis();
+            Thread.sleep(WATCH_MILLIS);
+            if (busyMillis() - before < CALM_SHARE * WATCH_MILLIS) {
+                return;
+            }
+        }
+    }
+
+    private double busyMillis() throws IOException, SQLException {
+        double millis = 0;
+        for (Path server : postgresFolders()) {
+            try (Connection connection = superuser(server)) {
+                millis += Sql.first(connection, BUSY_MILLIS, row -> row.getDouble(1)).orElseThrow();
+            }
+        }
+        return millis;
     }
 
     private static String size(Path server) throws IOException, SQLException {
