@@ -43,9 +43,4 @@ public record ReplicationStatus(Instant at, Map<Copies, Long> copies, Map<NodeId
         return copies.entrySet().stream().filter(entry -> entry.getKey().known() == 0)
                 .mapToLong(Map.Entry::getValue).sum();
     }
-
-    /** Returns the number of all chunks in the replication status. */
-    public long chunks() {
-        return copies.values().stream().mapToLong(Long::longValue).sum();
-    }
 }

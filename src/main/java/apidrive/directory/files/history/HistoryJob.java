@@ -97,7 +97,7 @@ public final class HistoryJob implements Job {
                 : PAUSE.plusNanos(PAUSE_FACTOR * (System.nanoTime() - start));
     }
 
-    /** Returns the bytes that the drive lacks for its reserve, and notes since when. A cut for them restarts that time. */
+    /** Returns the bytes that the drive lacks for its reserve, and notes since when. Each cut restarts that time. */
     private long missingBytes(Instant now) {
         long missing = capacity.get().map(drive -> drive.total() / RESERVE_DIVISOR - drive.free()).orElse(0L);
         if (missing <= 0 || shortSince == null || isForShortage) {
