@@ -13,7 +13,7 @@ import apidrive.common.wire.IdPrefix;
 /** Warns before a drive or a server grows beyond the sizes that {@code ops/bench} has tried. Nothing is refused. */
 public final class TestedSize {
     static final long FILES = 10_000_000;
-    static final long CHUNKS = 100_000_000;
+    static final long CHUNKS = 50_000_000;
     private static final double NEAR = 0.9;
     /** PostgreSQL's estimate at its last ANALYZE; negative before the first. */
     private static final String ENTRIES =
