@@ -59,7 +59,7 @@ class NodeConfigTest {
         assertThat(config.clients().trustedProxies()).isEmpty();
         assertThat(config.network()).isEqualTo(new NodeConfig.Network("default",
                 Optional.of(config.data().resolve("network.key")), List.of(), Optional.empty(), true, true, "default",
-                false, Duration.ofMinutes(10), 3, 2, 10, 32L << 20));
+                false, Duration.ofMinutes(10), 3, 2, 10, 1L << 30));
     }
 
     @Test
