@@ -120,7 +120,7 @@ DECLARE
 BEGIN
     SELECT wanted, LEAST(1e18, COALESCE(sum(current_bytes), 0)), COALESCE(sum(stored_bytes), 0),
            COALESCE(sum(unfinished_bytes), 0), COALESCE(sum(deleted_bytes), 0), COALESCE(sum(files), 0) INTO result
-      FROM (SELECT * FROM directory.ledger
+      FROM (SELECT payer, current_bytes, stored_bytes, unfinished_bytes, deleted_bytes, files FROM directory.ledger
              UNION ALL
             SELECT payer, current_bytes, stored_bytes, unfinished_bytes, deleted_bytes, files
               FROM directory.ledger_difference) AS counted
@@ -129,10 +129,11 @@ BEGIN
 END
 $$;
 
-CREATE FUNCTION directory.details(wanted text) RETURNS SETOF directory.ledger_detail LANGUAGE sql STABLE
+CREATE FUNCTION directory.details(wanted text)
+RETURNS TABLE (payer text, category text, size_bits smallint, bytes bigint, units bigint) LANGUAGE sql STABLE
 SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
     SELECT payer, category, size_bits, sum(bytes)::bigint, sum(units)::bigint
-      FROM (SELECT * FROM directory.ledger_detail
+      FROM (SELECT payer, category, size_bits, bytes, units FROM directory.ledger_detail
              UNION ALL SELECT payer, category, size_bits, bytes, units FROM directory.ledger_difference) AS counted
      WHERE payer = wanted COLLATE "C" AND category IS NOT NULL
      GROUP BY payer, category, size_bits HAVING sum(units) > 0
@@ -140,7 +141,8 @@ $$;
 
 COMMENT ON FUNCTION directory.details(text) IS 'Returns the rows of ledger_detail of a payer, plus its differences';
 
-CREATE FUNCTION directory.recount_details() RETURNS SETOF directory.ledger_detail LANGUAGE sql STABLE AS $$
+CREATE FUNCTION directory.recount_details()
+RETURNS TABLE (payer text, category text, size_bits smallint, bytes bigint, units bigint) LANGUAGE sql STABLE AS $$
     WITH object (space, category, size_bits, size) AS (
         SELECT space, CASE WHEN inline IS NULL THEN 'object' ELSE 'inline' END,
                CASE WHEN inline IS NULL THEN directory.size_bits(size) ELSE 0::smallint END, size
