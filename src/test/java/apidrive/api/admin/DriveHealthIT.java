@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The API, the metrics and {@code status} of one server show what is wrong on another. */
 class DriveHealthIT {
-    /** Summaries use this aggregate, and lists of ids do not. */
-    private static final String BREAK_SUMMARIES = "ALTER AGGREGATE apidrive.bit_xor(bigint) RENAME TO hidden";
+    /** Summaries and the count of copies use this table, and lists of ids do not. */
+    private static final String BREAK_SUMMARIES = "ALTER TABLE apidrive.chunk_sum RENAME TO hidden";
     private static final String PINNED = "SELECT count(*) FROM apidrive.chunk WHERE is_pinned AND size = 777";
 
     @Test
@@ -40,6 +40,8 @@ class DriveHealthIT {
                 String name = second.uri("").getAuthority();
                 await().until(() -> second.database().number(PINNED) == 1);
                 awaitCheck(admin, "reports", "ok");
+                awaitCheck(admin, "copies", "unknown");
+                first.database().execute("ALTER TABLE apidrive.hidden RENAME TO chunk_sum");
                 awaitCheck(admin, "copies", "ok");
 
                 second.database().execute("ALTER TABLE apidrive.heal RENAME TO hidden");
