@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -16,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Outage;
 import apidrive.common.sql.SqlFailure;
-import com.google.common.collect.Comparators;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -163,7 +163,7 @@ public final class JobRunner implements AutoCloseable {
         }
 
         synchronized void schedule(Duration usualWait) {
-            Duration wait = isRequested ? Duration.ZERO : Comparators.max(usualWait, minWait);
+            Duration wait = isRequested ? Duration.ZERO : Collections.max(List.of(usualWait, minWait));
             try {
                 status = status.withNextRun(clock.instant().plus(wait));
                 isDue = true;
@@ -212,7 +212,7 @@ public final class JobRunner implements AutoCloseable {
                     logFailure(e);
                 }
                 Duration wait = pause;
-                pause = Comparators.min(pause.multipliedBy(2), MAX_PAUSE);
+                pause = Collections.min(List.of(pause.multipliedBy(2), MAX_PAUSE));
                 schedule(wait);
             }
         }
