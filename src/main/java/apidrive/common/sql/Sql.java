@@ -39,6 +39,17 @@ public final class Sql {
     private Sql() {
     }
 
+    /**
+     * Returns an SQL expression for PostgreSQL's estimate of the rows in a table and its children. ANALYZE renews one
+     * of its two figures rarely, and a crash resets the other, so the higher counts. {@code table} must be a constant.
+     */
+    public static String estimatedRows(String table) {
+        return """
+                (SELECT sum(GREATEST(reltuples::bigint, pg_stat_get_live_tuples(oid)))::bigint FROM pg_class
+                  WHERE oid = ANY (ARRAY(SELECT inhrelid FROM pg_inherits WHERE inhparent = '%1$s'::regclass)
+                                   || '%1$s'::regclass::oid))""".formatted(table);
+    }
+
     /** Runs the statement; returns how many rows it changed. */
     public static int run(Connection connection, String sql, Object... values) throws SQLException {
         try (PreparedStatement statement = prepare(connection, sql)) {

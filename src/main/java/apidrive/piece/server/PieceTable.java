@@ -52,11 +52,10 @@ public final class PieceTable {
             "SELECT key FROM apidrive.piece_data WHERE directory = ? ORDER BY key LIMIT ?";
     private static final String NEXT_KEYS =
             "SELECT key FROM apidrive.piece_data WHERE directory = ? AND key > ? ORDER BY key LIMIT ?";
-    private static final String COUNT = "SELECT count(*) FROM (SELECT FROM apidrive.piece_data LIMIT ?) AS bounded";
-    private static final String ESTIMATE = """
-            SELECT sum(GREATEST(reltuples, 0))::bigint FROM pg_class
-             WHERE oid = ANY (ARRAY(SELECT inhrelid FROM pg_inherits WHERE inhparent = 'apidrive.piece_data'::regclass)
-                              || 'apidrive.piece_data'::regclass::oid)""";
+    private static final String COUNT = """
+            SELECT CASE WHEN count(*) < ? THEN count(*) ELSE GREATEST(count(*), %s) END
+              FROM (SELECT FROM apidrive.piece_data LIMIT ?) AS head"""
+            .formatted(Sql.estimatedRows("apidrive.piece_data"));
 
     private final Database database;
     private final Disk disk;
@@ -83,13 +82,10 @@ public final class PieceTable {
         return parts;
     }
 
-    /** Returns the number of pieces: exact below 10,000, and from there on as of the last ANALYZE. */
+    /** Returns the number of pieces: exact below 10,000, and from there on an estimate. */
     public long count() {
-        return inTransaction(connection -> {
-            long counted = Sql.first(connection, COUNT, row -> row.getLong(1), MAX_COUNTED).orElseThrow();
-            return counted < MAX_COUNTED ? counted
-                    : Math.max(counted, Sql.first(connection, ESTIMATE, row -> row.getLong(1)).orElseThrow());
-        });
+        return inTransaction(connection ->
+                Sql.first(connection, COUNT, row -> row.getLong(1), MAX_COUNTED, MAX_COUNTED).orElseThrow());
     }
 
     /** Throws STORE_FULL if slots or disk space are lacking, or the node is not active; MALFORMED for a bad size. */

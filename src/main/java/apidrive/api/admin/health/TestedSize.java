@@ -7,6 +7,7 @@ import apidrive.chunk.Inventory;
 import apidrive.chunk.Summary;
 import apidrive.common.health.Check;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 import apidrive.common.text.Phrases;
 import apidrive.common.wire.IdPrefix;
 
@@ -15,9 +16,7 @@ public final class TestedSize {
     static final long FILES = 10_000_000;
     static final long CHUNKS = 50_000_000;
     private static final double NEAR = 0.9;
-    /** PostgreSQL's estimate at its last ANALYZE; negative before the first. */
-    private static final String ENTRIES =
-            "SELECT reltuples::bigint FROM pg_class WHERE oid = 'directory.entry'::regclass";
+    private static final String ENTRIES = "SELECT " + Sql.estimatedRows("directory.entry");
 
     private TestedSize() {
     }

@@ -35,11 +35,11 @@ public interface HealQueue {
     }
 
     /**
-     * The size of the queue. Beyond {@link #MAX_COUNTED} hints, all values are estimated from that many.
+     * The size of the queue. Beyond {@link #MAX_COUNTED} hints, the values are estimated from that many.
      *
      * @param chunks  number of chunks that lack copies
      * @param hints   number of missing copies
-     * @param failing number of missing copies with at least one failed attempt
+     * @param failing number of missing copies with at least one failed attempt; exact below {@link #MAX_COUNTED}
      * @param oldest  age of the oldest one; zero if there is none
      */
     record Backlog(long chunks, long hints, long failing, Duration oldest) {

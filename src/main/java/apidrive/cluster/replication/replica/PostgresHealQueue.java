@@ -59,11 +59,12 @@ public final class PostgresHealQueue implements HealQueue {
     private static final String EXPEDITE = """
             UPDATE apidrive.heal SET due_at = ?
              WHERE LEAST(cardinality(sources), 8) IN (0, 1, 2, 3, 4, 5, 6, 7, 8) AND due_at > ?""";
-    /** Describes the first rows. The last column is PostgreSQL's estimate of all rows, a few seconds old. */
+    /** Describes the first rows; then estimates all rows, and counts the first failing ones. */
     private static final String BACKLOG = """
-            SELECT count(DISTINCT chunk), count(*), count(last_error), min(created_at),
-                   pg_stat_get_live_tuples('apidrive.heal'::regclass)
-              FROM (SELECT chunk, last_error, created_at FROM apidrive.heal ORDER BY chunk LIMIT ?) AS head""";
+            SELECT count(DISTINCT chunk), count(*), count(last_error), min(created_at), %s,
+                   (SELECT count(*) FROM (SELECT FROM apidrive.heal WHERE last_error IS NOT NULL LIMIT ?) AS failing)
+              FROM (SELECT chunk, last_error, created_at FROM apidrive.heal ORDER BY chunk LIMIT ?) AS head"""
+            .formatted(Sql.estimatedRows("apidrive.heal"));
 
     /** A task, and the time since which it has been due. */
     private record Due(Task task, Instant since) {
@@ -139,9 +140,11 @@ public final class PostgresHealQueue implements HealQueue {
             Duration waited = Instants.nullable(row, 4).map(createdAt -> Duration.between(createdAt, now))
                     .orElse(Duration.ZERO);
             double scale = row.getLong(2) < MAX_COUNTED ? 1 : Math.max(1, row.getDouble(5) / MAX_COUNTED);
-            return new Backlog(Math.round(scale * row.getLong(1)), Math.round(scale * row.getLong(2)),
-                    Math.round(scale * row.getLong(3)), waited.isNegative() ? Duration.ZERO : waited);
-        }, MAX_COUNTED).orElseThrow());
+            long failing = row.getLong(6) < MAX_COUNTED ? row.getLong(6)
+                    : Math.max(MAX_COUNTED, Math.round(scale * row.getLong(3)));
+            return new Backlog(Math.round(scale * row.getLong(1)), Math.round(scale * row.getLong(2)), failing,
+                    waited.isNegative() ? Duration.ZERO : waited);
+        }, MAX_COUNTED, MAX_COUNTED).orElseThrow());
     }
 
     /** Merges hints with the same chunk and node, and sorts them, which avoids deadlocks. */

@@ -92,6 +92,19 @@ class PostgresHealQueueTest extends HealQueueContract {
         });
     }
 
+    @Test
+    void counts_a_few_failing_copies_exactly_in_a_long_queue() {
+        HealQueue queue = new PostgresHealQueue(new Database(database.runner()), SELF);
+        database.execute("""
+                INSERT INTO apidrive.heal (chunk, node, created_at, due_at)
+                SELECT md5(i::text)::uuid, md5('node')::uuid, now(), now() FROM generate_series(1, %d) AS i;
+                UPDATE apidrive.heal SET last_error = 'away'
+                 WHERE chunk IN (SELECT chunk FROM apidrive.heal ORDER BY chunk DESC LIMIT 3)"""
+                .formatted(3 * HealQueue.MAX_COUNTED));
+
+        assertThat(queue.backlog(NOON).failing()).isEqualTo(3);
+    }
+
     /** Adds tasks, then claims, postpones and completes up to 100; returns how many it claimed. */
     private static int process(HealQueue queue, int added) {
         queue.add(IntStream.range(0, added).mapToObj(i -> need("new " + i, node(0), node(9))).toList(), NOON);
