@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * in which the node is not idle.
  */
 public final class ChunkSumJob implements SleepingJob {
-    /** The length of the prefixes of the coarse sums, in bits. */
+    /** The length of the prefixes of the coarse sums, in bits. The schema fixes it, and the 16 of the fine ones. */
     static final int COARSE_BITS = 10;
     private static final Logger LOG = LoggerFactory.getLogger(ChunkSumJob.class);
     private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -58,6 +58,7 @@ public final class ChunkSumJob implements SleepingJob {
                      WHERE prefix BETWEEN ? AND ?) AS parts (prefix, copies, chunks, checksum)
              GROUP BY 1, 2
             HAVING sum(chunks) <> 0 OR apidrive.bit_xor(checksum) <> 0""";
+    /** A coarse sum must equal its 64 fine ones, whose prefixes differ only in the bits of 63. */
     private static final String CORRECT_COARSE = """
             INSERT INTO apidrive.chunk_sum AS kept (bits, prefix, copies, chunks, checksum)
             SELECT 10, prefix & ~63, copies, sum(CASE bits WHEN 16 THEN chunks ELSE -chunks END),

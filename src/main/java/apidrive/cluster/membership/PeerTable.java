@@ -25,7 +25,6 @@ import apidrive.common.wire.NodeId;
 
 /** Stores this node's key and state, and the member list, so that membership survives a restart. */
 public final class PeerTable {
-    private static final int FETCH_SIZE = 1_000;
     private static final String OWN = "SELECT key, sequence, declared FROM apidrive.node";
     private static final String INIT_KEY = "SELECT apidrive.init_node_key(?, ?)";
     private static final String SAVE_SEQUENCE = "UPDATE apidrive.node SET sequence = ? WHERE sequence < ?";
@@ -122,16 +121,9 @@ public final class PeerTable {
     public void forEach(String network, Reader reader) {
         database.run(connection -> {
             Sql.run(connection, LEAVE_OTHER_NETWORKS, network);
-            try (PreparedStatement statement = connection.prepareStatement(ALL_PEERS)) {
-                statement.setFetchSize(FETCH_SIZE);
-                try (ResultSet rows = statement.executeQuery()) {
-                    while (rows.next()) {
-                        reader.accept(new NodeId(rows.getObject(1, UUID.class)), rows.getBytes(2),
-                                ObservedState.valueOf(UpperCase.of(rows.getString(3))),
-                                Duration.ofMillis((long) (rows.getDouble(4) * 1_000)));
-                    }
-                }
-            }
+            Sql.eachInBatches(connection, ALL_PEERS, row -> reader.accept(new NodeId(Sql.uuid(row)), row.getBytes(2),
+                    ObservedState.valueOf(UpperCase.of(row.getString(3))),
+                    Duration.ofMillis((long) (row.getDouble(4) * 1_000))));
         });
     }
 

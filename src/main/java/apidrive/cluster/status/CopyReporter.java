@@ -1,7 +1,6 @@
 package apidrive.cluster.status;
 
 import java.nio.ByteBuffer;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import apidrive.cluster.repair.SyncJob;
 import apidrive.cluster.replication.replica.LocalReplicaStore;
@@ -34,7 +34,6 @@ public final class CopyReporter {
     private static final String PATH = "/api/peer/copy-report";
     private static final Duration MAX_READING = Duration.ofSeconds(30);
     private static final Duration TIMEOUT = Duration.ofSeconds(90);  // a report may wait for another
-    private static final int FETCH_SIZE = 1_000;  // a chunk can have any number of pins
     /** Hints are ignored for their first few seconds: right after a write, the last copy is still in flight. */
     private static final String PINS = """
             SELECT DISTINCT pin, %s, coalesce(nodes, '{}'), coalesce(sources, '{}'), copies, damaged_at IS NOT NULL
@@ -80,13 +79,11 @@ public final class CopyReporter {
     private synchronized CopyReport own() {
         boolean isAlone = network.size() <= 1;
         boolean isRepairing = counts.lacking(runningTime.instant()).chunks() > 0;
-        List<IdPages> suspects = isAlone ? List.of(IdPages.DAMAGED) : isRepairing || counts.hasSoleCopies()
-                ? List.of(IdPages.DAMAGED, IdPages.QUEUED, IdPages.STORED) : List.of(IdPages.DAMAGED, IdPages.QUEUED);
         Map<NodeId, SyncJob.Comparison> comparisons = isRepairing ? sync.comparisons() : Map.of();
         long begin = System.nanoTime();
         Map<UUID, Weakness> pins = new HashMap<>();
         boolean isComplete = true;
-        for (IdPages chunks : suspects) {
+        for (IdPages chunks : isAlone ? List.of(IdPages.DAMAGED) : suspects(isRepairing)) {
             for (IdPages.Page page : chunks.in(database)) {
                 if (System.nanoTime() - begin > MAX_READING.toNanos()) {
                     return new CopyReport(pins, false, isAlone);
@@ -97,24 +94,27 @@ public final class CopyReporter {
         return new CopyReport(pins, isComplete, isAlone);
     }
 
+    private List<IdPages> suspects(boolean isRepairing) {
+        return isRepairing || counts.hasSoleCopies() ? List.of(IdPages.DAMAGED, IdPages.QUEUED, IdPages.STORED)
+                : List.of(IdPages.DAMAGED, IdPages.QUEUED);
+    }
+
     /** Adds the weak pins of one page to {@code pins}; returns false if there was no room for one. */
     private boolean read(IdPages chunks, IdPages.Page page, Map<NodeId, SyncJob.Comparison> comparisons,
             Map<UUID, Weakness> pins) {
         Placement placement = network.placement();
         String query = PINS.formatted(ChunkCounts.partition(placement.bits()), chunks.query());
-        return database.inTransactionByIndex(connection -> {
-            boolean hasRoom = true;
-            try (PreparedStatement statement = connection.prepareStatement(query)) {
-                statement.setFetchSize(FETCH_SIZE);
-                Sql.bind(statement, page.after(), page.last(), network.self().uuid(),
-                        runningTime.instant().minus(LocalReplicaStore.SETTLE_TIME), chunks == IdPages.STORED);
-                try (ResultSet rows = statement.executeQuery()) {
-                    while (rows.next()) {
-                        hasRoom &= add(pins, rows.getObject(1, UUID.class), weakness(rows, placement, comparisons));
-                    }
-                }
+        AtomicBoolean hasRoom = new AtomicBoolean(true);
+        Sql.Visitor adder = row -> {
+            if (!add(pins, Sql.uuid(row), weakness(row, placement, comparisons))) {
+                hasRoom.set(false);
             }
-            return hasRoom;
+        };
+        return database.inTransactionByIndex(connection -> {
+            // In batches, because a chunk can have any number of pins.
+            Sql.eachInBatches(connection, query, adder, page.after(), page.last(), network.self().uuid(),
+                    runningTime.instant().minus(LocalReplicaStore.SETTLE_TIME), chunks == IdPages.STORED);
+            return hasRoom.get();
         });
     }
 

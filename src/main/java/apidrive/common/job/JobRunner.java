@@ -77,15 +77,13 @@ public final class JobRunner implements AutoCloseable {
 
     /** Creates a runner whose jobs never sleep. */
     public JobRunner(InstantSource clock) {
-        this(clock, new Activity(System::nanoTime));
+        this(clock, new Activity(System::nanoTime), Duration.ZERO);
     }
 
-    /** Creates a runner whose jobs {@link Job#maySleep may sleep} while {@code activity} is idle. */
-    public JobRunner(InstantSource clock, Activity activity) {
-        this(clock, activity, Duration.ZERO);
-    }
-
-    /** Creates a runner that waits at least {@code minWait} before each step, unless {@link #runNow} requests it. */
+    /**
+     * Creates a runner whose jobs {@link Job#maySleep may sleep} while {@code activity} is idle. It waits at least
+     * {@code minWait} before each step, unless {@link #runNow} requests it.
+     */
     public JobRunner(InstantSource clock, Activity activity, Duration minWait) {
         this.clock = clock;
         this.minWait = minWait;

@@ -21,7 +21,7 @@ class JobRunnerTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final Activity activity = new Activity(nanos::get);
-    private final JobRunner runner = new JobRunner(() -> NOON, activity);
+    private final JobRunner runner = new JobRunner(() -> NOON, activity, Duration.ZERO);
 
     @AfterEach
     void close() {

@@ -20,6 +20,7 @@ public final class ChunkReleases {
     /** After this time, a dump knows where new pieces are, unless the directory is large and so dumped rarely. */
     private static final Duration DUMP_DELAY = Duration.ofHours(2);
     private static final Duration RETRY = Duration.ofHours(1);
+    /** A dump of the last 110 minutes is newer than a move that is due, unless the restore window is very short. */
     private static final String DUE = """
             SELECT space, piece_set, pin,
                    EXISTS (SELECT FROM directory.piece JOIN directory.store USING (store)
