@@ -40,12 +40,14 @@ public final class Sql {
     }
 
     /**
-     * Returns an SQL expression for PostgreSQL's estimate of the rows in a table and its children. ANALYZE renews one
-     * of its two figures rarely, and a crash resets the other, so the higher counts. {@code table} must be a constant.
+     * Returns an SQL expression for PostgreSQL's estimate of the rows in a table and its children. It is a few seconds
+     * old; but from a crash until the next ANALYZE, it is mostly as of the last one. {@code table} must be a constant.
      */
     public static String estimatedRows(String table) {
         return """
-                (SELECT sum(GREATEST(reltuples::bigint, pg_stat_get_live_tuples(oid)))::bigint FROM pg_class
+                (SELECT sum(CASE WHEN analyze_count + autoanalyze_count > 0 THEN n_live_tup
+                                 ELSE GREATEST(n_live_tup, reltuples::bigint) END)::bigint
+                   FROM pg_class JOIN pg_stat_all_tables ON relid = oid
                   WHERE oid = ANY (ARRAY(SELECT inhrelid FROM pg_inherits WHERE inhparent = '%1$s'::regclass)
                                    || '%1$s'::regclass::oid))""".formatted(table);
     }

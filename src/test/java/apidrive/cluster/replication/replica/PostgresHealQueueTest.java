@@ -77,19 +77,22 @@ class PostgresHealQueueTest extends HealQueueContract {
     }
 
     @Test
-    void estimates_the_size_of_a_long_queue() {
+    void estimates_the_size_of_a_long_queue_also_while_it_shrinks() {
         int chunks = 3 * HealQueue.MAX_COUNTED;
         HealQueue queue = new PostgresHealQueue(new Database(database.runner()), SELF);
         database.execute("""
+                ALTER TABLE apidrive.heal SET (autovacuum_enabled = off);
                 INSERT INTO apidrive.heal (chunk, node, created_at, due_at)
                 SELECT md5(i::text)::uuid, md5(node::text)::uuid, now(), now()
                   FROM generate_series(1, %d) AS i, generate_series(1, 2) AS node""".formatted(chunks));
+        await().untilAsserted(() -> assertThat(queue.backlog(NOON))
+                .extracting(HealQueue.Backlog::chunks, HealQueue.Backlog::hints)
+                .containsExactly((long) chunks, 2L * chunks));
 
-        await().untilAsserted(() -> {
-            database.execute("ANALYZE apidrive.heal");
-            assertThat(queue.backlog(NOON)).extracting(HealQueue.Backlog::chunks, HealQueue.Backlog::hints)
-                    .containsExactly((long) chunks, 2L * chunks);
-        });
+        database.execute("ANALYZE apidrive.heal");
+        database.execute("DELETE FROM apidrive.heal WHERE node = md5('1')::uuid");
+
+        await().untilAsserted(() -> assertThat(queue.backlog(NOON).hints()).isEqualTo(chunks));
     }
 
     @Test
