@@ -1,15 +1,16 @@
 package apidrive.common.text;
 
 import java.time.Duration;
+import java.util.Locale;
 
 /** Numbers and times for sentences that people read. */
 public final class Phrases {
     private Phrases() {
     }
 
-    /** Returns "1 copy" or "3 copies". */
+    /** Returns "1 copy" or "3,000 copies". */
     public static String count(long number, String one, String many) {
-        return number + " " + (number == 1 ? one : many);
+        return String.format(Locale.ROOT, "%,d %s", number, number == 1 ? one : many);
     }
 
     /** Returns a message with a capital letter and a full stop. */

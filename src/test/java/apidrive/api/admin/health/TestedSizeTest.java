@@ -25,6 +25,7 @@ class TestedSizeTest {
         assertThat(TestedSize.ofDrive(runner).result()).isEqualTo(Result.OK);
         assertThat(resultWithFiles(TestedSize.FILES * 8 / 10)).isEqualTo(Result.OK);
         assertThat(resultWithFiles(TestedSize.FILES * 9 / 10)).isEqualTo(Result.WARNING);
+        assertThat(TestedSize.ofDrive(runner).reason()).contains("9,000,000 files");
     }
 
     @Test
