@@ -36,7 +36,7 @@ export function healing({ Heal: heal }, risk) {
         'Healed since startup',
         heal.Healed ? `${plural(heal.Healed, 'copy', 'copies')}, ${bytes(heal.HealedBytes)}` : null,
       ],
-      ['Rate limit now', `${bytes(heal.BytesPerSecond)} per second`],
+      ['Rate limit', `${bytes(heal.BytesPerSecond)} per second`],
     ]),
   ];
 }

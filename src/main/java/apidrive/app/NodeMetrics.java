@@ -117,7 +117,7 @@ final class NodeMetrics implements AutoCloseable {
         databaseGauge("apidrive.heal.chunks", "Chunks in this node's heal queue",
                 () -> repair.backlog(clock.instant()).chunks());
         Gauge.builder("apidrive.repair.rate", () -> repair.throttle().rate()).baseUnit("bytes")
-                .description("Bytes per second that heal and scrub may read and copy now").register(registry);
+                .description("Bytes per second that heal and scrub may read and copy at most").register(registry);
         FunctionCounter.builder("apidrive.healed.copies", repair, jobs -> jobs.heal().healed())
                 .description("Copies that the heal job created, on this node or on peers").register(registry);
         FunctionCounter.builder("apidrive.healed", repair, jobs -> jobs.heal().healedBytes()).baseUnit("bytes")

@@ -7,7 +7,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 
 import apidrive.chunk.ChunkService;
@@ -41,14 +40,11 @@ import apidrive.common.job.DelayedExecutor;
 import apidrive.common.job.JobRunner;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
 
 /** The part of a node that replicates chunks: quorum writes, reads from peers, and the repair jobs. */
 final class ReplicationModule implements AutoCloseable {
     private static final int MAX_CALLS = 256;  // concurrent calls to peers; each blocks a thread
     private static final Duration IDLE = Duration.ofSeconds(30);
-    private static final double MEDIAN = 0.5;
     private static final int PEER_CACHE_DIVISOR = 4;  // a quarter of the cache is for chunks from peers
 
     private final ExecutorService calls = threads();
@@ -88,7 +84,7 @@ final class ReplicationModule implements AutoCloseable {
                 new WriteConcern(settings.copies(), settings.ack()),
                 config.chunks().cacheBytes() / PEER_CACHE_DIVISOR);
         this.repair = new RepairJobs(network, peers, localChunks, queue, lease, local.store()::get,
-                new ScrubCursor(database), settings.repairRate(), latency(context.metrics()));
+                new ScrubCursor(database), settings.repairRate(), local.service()::served);
         this.release = new ReleaseModule(context, localChunks, membership);
         this.replicaStore = new LocalReplicaStore(localChunks, network, queue, release.releases(), lease, clock);
         this.locator = new ReplicaLocator(network, peers, replicaStore, calls);
@@ -162,18 +158,6 @@ final class ReplicationModule implements AutoCloseable {
     private void publish(ReplicationStatus replicationStatus) {
         statusMetrics.update(replicationStatus);
         statusTable.write(replicationStatus);
-    }
-
-    /** Returns the latency that clients see now: the median of recent stores or retrievals, whichever is higher. */
-    private static DoubleSupplier latency(MeterRegistry metrics) {
-        return () -> Stream.of("apidrive.store", "apidrive.retrieve").map(name -> metrics.find(name).timer())
-                .mapToDouble(timer -> timer == null ? Double.NaN : median(timer)).filter(millis -> millis > 0).max()
-                .orElse(Double.NaN);
-    }
-
-    private static double median(Timer timer) {
-        return Stream.of(timer.takeSnapshot().percentileValues()).filter(value -> value.percentile() == MEDIAN)
-                .mapToDouble(value -> value.value(TimeUnit.MILLISECONDS)).findFirst().orElse(Double.NaN);
     }
 
     /** Returns a pool that starts threads on demand. If all are busy, the calling thread runs the task. */

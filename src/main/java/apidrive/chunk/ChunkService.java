@@ -92,6 +92,11 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
                 : committed.next().thenApply(result -> recordResult(put, result, sample))).toList();
     }
 
+    /** Returns the number of chunks that were stored or read for clients since the start. */
+    public long served() {
+        return storeTimer.count() + retrieveTimer.count();
+    }
+
     private PutResult recordResult(Put put, PutResult result, Timer.Sample sample) {
         if (result.refusal().isEmpty()) {
             if (put.isFresh()) {

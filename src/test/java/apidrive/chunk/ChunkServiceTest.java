@@ -59,6 +59,18 @@ class ChunkServiceTest {
     }
 
     @Test
+    void counts_as_served_what_clients_store_and_read_but_not_what_repair_does() {
+        service.store(peerCopy(chunk("a"), 3, END, Set.of())).join();
+        service.copies(List.of(A));
+        assertThat(service.served()).isZero();
+
+        service.store(clientPut("b")).join();
+        service.find(A);
+
+        assertThat(service.served()).isEqualTo(2);
+    }
+
+    @Test
     void a_write_records_its_wanted_copies_and_hints() {
         NodeId node = new NodeId(new UUID(1, 1));
         service.store(Put.leased(chunk("b"), 5, List.of(node))).join();

@@ -138,10 +138,10 @@ public final class HealJob implements SleepingJob {
 
     @Override
     public Duration step(Instant now) {
-        Duration pause = throttle.delay(now);
-        if (!pause.isZero()) {
-            return pause;
-        }
+        return throttle.run(now, () -> healBatch(now));
+    }
+
+    private Duration healBatch(Instant now) {
         if (now.isBefore(lastStepAt)) {
             queue.expedite(now.plus(MAX_PAUSE));
         }

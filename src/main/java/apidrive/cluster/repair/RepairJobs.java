@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
-import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 
 import apidrive.chunk.Lease;
 import apidrive.chunk.LocalChunks;
@@ -29,12 +29,12 @@ public final class RepairJobs {
 
     /**
      * {@code bytesPerSecond} is the highest combined rate of heal and scrub.
-     * {@code latencyMillis} returns the current client latency, or NaN if there are no clients.
+     * {@code served} returns the number of chunks that this node has stored or read for clients.
      */
     public RepairJobs(ClusterView network, ReplicaStores peers, LocalChunks local, HealQueue queue, Lease lease,
-            ScrubJob.Reader reader, ScrubJob.Cursor cursor, double bytesPerSecond, DoubleSupplier latencyMillis) {
+            ScrubJob.Reader reader, ScrubJob.Cursor cursor, double bytesPerSecond, LongSupplier served) {
         this.queue = queue;
-        this.throttle = new Throttle(bytesPerSecond, latencyMillis);
+        this.throttle = new Throttle(bytesPerSecond, served);
         this.sync = new SyncJob(network, peers, local, queue, lease, new Random());
         this.heal = new HealJob(network, peers, local, queue, lease, throttle);
         this.handoff = new HandoffJob(network, peers, local, queue);

@@ -113,10 +113,10 @@ public final class ScrubJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        Duration pause = throttle.delay(now);
-        if (!pause.isZero()) {
-            return pause;
-        }
+        return throttle.run(now, () -> checkBatch(now));
+    }
+
+    private Duration checkBatch(Instant now) {
         Position position = cursor.read().filter(saved -> isCurrent(saved, now)).orElse(Position.start(now));
         if (position.isFinished()) {
             return MAX_WAIT;

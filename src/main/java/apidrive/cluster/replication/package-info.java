@@ -11,8 +11,8 @@
  * this node's chunks and pins with those of its peers. {@link apidrive.cluster.repair.HealJob} makes the missing
  * copies. {@link apidrive.cluster.repair.HandoffJob} deletes copies that belong on other nodes, once all replicas have
  * the chunk. {@link apidrive.cluster.repair.ScrubJob} reads all bytes and finds damage. A
- * {@link apidrive.common.batch.Throttle} limits the rate of heal and scrub. Clock, randomness and peers are injected,
- * so the same classes run in a node and in a simulation.
+ * {@link apidrive.common.batch.Throttle} lets heal and scrub give way to clients. Clock, randomness and peers are
+ * injected, so the same classes run in a node and in a simulation.
  *
  * <p>Chunks are copied with their pins. Each pin belongs to a directory
  * ({@link apidrive.cluster.release.PinId}), and only this owner may release it.

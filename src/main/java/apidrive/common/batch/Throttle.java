@@ -2,49 +2,67 @@ package apidrive.common.batch;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+import com.google.common.collect.Comparators;
 
 /**
- * Gives background jobs such as heal and scrub the bytes per second that clients leave idle. While client latency is
- * far above its recent minimum, the rate is halved every second; otherwise it slowly rises, up to a limit (additive
- * increase, multiplicative decrease: Chiu and Jain 1989). Without clients it doubles every second.
+ * Gives background jobs such as heal and scrub the time that clients leave idle: if a client was served since the last
+ * step, the job rests twice as long as its step took. So clients never take more than two thirds of its time. The
+ * throttle also limits the combined bytes per second of the jobs. Thread-safe.
+ *
+ * <p>Watching the latency of clients was rejected: a new server never learns how low it is without repair.
  */
 public final class Throttle {
-    /** The rate at which jobs begin, in bytes per second, unless the limit is lower. Any disk and LAN can spare it. */
-    static final double FIRST_RATE = 32 << 20;
-    private static final double MIN_SHARE = 1.0 / 32;  // of the first rate: jobs never stop completely
-    private static final double STEP = 1.0 / 16;  // of the first rate
-    /** A rate far above what the jobs use would have to be halved many times before clients notice. */
-    private static final double HEADROOM = 2;
-    private static final double OVERLOAD_FACTOR = 3;
-    private static final double BASELINE_DRIFT = 1.02;  // factor by which the lowest latency rises with each check
-    private static final double MIN_LATENCY_MILLIS = 5;  // lower latencies do not matter
-    private static final Duration ADJUST_INTERVAL = Duration.ofSeconds(1);
+    private static final int REST_FACTOR = 2;
+    /** A longer step has waited for a slow line or peer, and has not kept this node busy. */
+    static final Duration MAX_REST = Duration.ofSeconds(2);
     private static final Duration BURST = Duration.ofSeconds(1);
 
-    private final double limit;
-    private final double firstRate;
-    private final DoubleSupplier latencyMillis;
-    private double rate;
-    private double lowest = Double.NaN;
+    private final double rate;
+    private final LongSupplier served;
+    private long servedBefore;
     private double available;
-    private long consumed;  // bytes since the last adjustment
     private Instant last;
-    private Instant adjustedAt;
 
     /**
-     * @param limit         the highest rate, in bytes per second
-     * @param latencyMillis returns the current latency of clients, NaN if there are none
+     * @param rate   the limit, in bytes per second
+     * @param served returns a count that rises whenever a client is served
      */
-    public Throttle(double limit, DoubleSupplier latencyMillis) {
-        this.limit = limit;
-        this.firstRate = Math.min(limit, FIRST_RATE);
-        this.latencyMillis = latencyMillis;
-        this.rate = firstRate;
+    public Throttle(double rate, LongSupplier served) {
+        this.rate = rate;
+        this.served = served;
     }
 
-    /** Returns how long the caller must wait before it moves bytes; zero if it need not wait. */
-    public synchronized Duration delay(Instant now) {
+    /**
+     * Runs a step of a job, unless it must wait for the limit. The step must call {@link #consume}, and returns the
+     * pause that it wants. Returns the pause that the job has to make.
+     */
+    public Duration run(Instant now, Supplier<Duration> step) {
+        Duration delay = delay(now);
+        if (!delay.isZero()) {
+            return delay;
+        }
+        long begin = System.nanoTime();
+        Duration pause = step.get();
+        Duration rest = Comparators.min(Duration.ofNanos(REST_FACTOR * (System.nanoTime() - begin)), MAX_REST);
+        return pollServed() ? Comparators.max(pause, rest) : pause;
+    }
+
+    /** Records that bytes were moved. If this was more than the rate allows, later waits are longer. */
+    public synchronized void consume(long bytes, Instant now) {
+        refill(now);
+        available -= bytes;
+    }
+
+    /** Returns the limit, in bytes per second. */
+    public double rate() {
+        return rate;
+    }
+
+    /** Returns how long a job must wait before it moves bytes; zero if it need not wait. */
+    synchronized Duration delay(Instant now) {
         refill(now);
         if (available > 0) {
             return Duration.ZERO;
@@ -52,16 +70,11 @@ public final class Throttle {
         return Duration.ofNanos((long) ((1 - available) / rate * 1e9)).plusMillis(1);
     }
 
-    /** Records that bytes were moved. If this was more than the rate allows, later waits are longer. */
-    public synchronized void consume(long bytes, Instant now) {
-        refill(now);
-        available -= bytes;
-        consumed += bytes;
-    }
-
-    /** Returns the current rate in bytes per second. */
-    public synchronized double rate() {
-        return rate;
+    /** Whether a client was served since the last call. */
+    private synchronized boolean pollServed() {
+        long before = servedBefore;
+        servedBefore = served.getAsLong();
+        return servedBefore != before;
     }
 
     private void refill(Instant now) {
@@ -69,30 +82,8 @@ public final class Throttle {
             last = now;
             available = Math.max(available, 1);
         }
-        adjustRate(now);
         double seconds = Duration.between(last, now).toNanos() / 1e9;
         available = Math.min(available + seconds * rate, BURST.toSeconds() * rate);
         last = now;
-    }
-
-    private void adjustRate(Instant now) {
-        if (adjustedAt != null && !now.isBefore(adjustedAt) && now.isBefore(adjustedAt.plus(ADJUST_INTERVAL))) {
-            return;
-        }
-        adjustedAt = now;
-        double used = (double) consumed / ADJUST_INTERVAL.toSeconds();
-        double highest = Math.min(limit, Math.max(firstRate, Math.max(HEADROOM * used, rate / 2)));
-        consumed = 0;
-        double latency = latencyMillis.getAsDouble();
-        if (Double.isNaN(latency)) {
-            rate = highest;
-            return;
-        }
-        lowest = Double.isNaN(lowest) ? latency : Math.min(latency, lowest * BASELINE_DRIFT);
-        if (latency > MIN_LATENCY_MILLIS && latency > lowest * OVERLOAD_FACTOR) {
-            rate = Math.max(MIN_SHARE * firstRate, rate / 2);
-        } else {
-            rate = Math.min(highest, rate + STEP * firstRate);
-        }
     }
 }

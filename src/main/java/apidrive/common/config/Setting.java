@@ -66,7 +66,7 @@ public enum Setting implements SettingName {
             + "chunk are spread over zones"),
     HEAL_DELAY("10m", "How long a node may be unreachable before others replace its copies, 1s to 7d"),
     REPAIR_RATE("1GiB", "Most bytes per second that repair may read and copy, 64KiB to 64GiB; it takes less while "
-            + "clients become slower. Lower it if servers share a thin line"),
+            + "the server has clients. Lower it if servers share a thin line"),
     BACKUP_FOLDERS("", "Folders of this machine, comma-separated, that administrators may choose for scheduled "
             + "backups; empty: only buckets"),
     RESTORE_WINDOW("2d", "How long the bytes of deleted files are kept, so that a backup up to this age can be "

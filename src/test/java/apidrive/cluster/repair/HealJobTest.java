@@ -39,7 +39,7 @@ class HealJobTest {
             new Class<?>[] {LocalChunks.class},
             (proxy, method, arguments) -> store);
     private final HealJob heal = new HealJob(network, this::replicaStore, own, queue, MONTH,
-            new Throttle(1e9, () -> Double.NaN));
+            new Throttle(1e9, () -> 0));
 
     @Test
     void sends_a_longer_lease_to_an_existing_replica() {

@@ -72,7 +72,7 @@ class LeaseOwnersRepairTest {
         other.queue.add(List.of(new HealQueue.Hint(CHUNK.id(), RANKING.get(0), Set.of())), NOW);
 
         new HealJob(other.network, node -> replica.remote(), other.chunks, other.queue, MONTH,
-                new Throttle(1e9, () -> Double.NaN)).step(LATER);
+                new Throttle(1e9, () -> 0)).step(LATER);
 
         assertThat(replica.removeStrangers().hasChunk()).isTrue();
     }

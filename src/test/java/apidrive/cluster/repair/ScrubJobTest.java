@@ -153,6 +153,6 @@ class ScrubJobTest {
         return new ScrubJob(new SmallNetwork(), (ids, now) -> {
             read.addAll(ids);
             return store.get(ids, now);
-        }, queue, new Throttle(1e9, () -> Double.NaN), cursor);
+        }, queue, new Throttle(1e9, () -> 0), cursor);
     }
 }

@@ -83,7 +83,7 @@ final class NodeProcess {
         SimulatedPeers peers = new SimulatedPeers(this, world);
         this.queue = crashable(HealQueue.class, disk.heals);
         Random random = new Random(world.timeline.random.nextLong());
-        Throttle throttle = new Throttle(world.bytesPerSecond(), () -> Double.NaN);
+        Throttle throttle = new Throttle(world.bytesPerSecond(), () -> 0);
         Releases released = crashable(Releases.class, disk.chunks.releases());
         DirectoryPins directory = crashable(DirectoryPins.class, disk.directory);
         NodeReleases releases = new NodeReleases(released, crashable(DirectoryEpochs.class, disk.epochs),

@@ -1,20 +1,22 @@
 package apidrive.common.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
 import java.time.Instant;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import org.junit.jupiter.api.Test;
 
 class ThrottleTest {
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final double RATE = 1_000_000;
-    private static final double GIBIBYTE = 1 << 30;
+    private static final Duration WORK = Duration.ofMillis(20);
 
-    private double latency = Double.NaN;
-    private final Throttle throttle = new Throttle(RATE, () -> latency);
+    private long served;
+    private final Throttle throttle = new Throttle(RATE, () -> served);
 
     @Test
     void waits_in_proportion_to_the_bytes_transferred() {
@@ -52,31 +54,6 @@ class ThrottleTest {
     }
 
     @Test
-    void slows_down_under_high_latency_and_recovers_gradually() {
-        latency = 10;
-        seconds(0, 20);
-        assertThat(throttle.rate()).isEqualTo(RATE);
-        latency = 100;
-        seconds(20, 30);
-        assertThat(throttle.rate()).isEqualTo(RATE / 32);
-        latency = 10;
-        seconds(30, 35);
-        assertThat(throttle.rate()).isBetween(RATE / 5, RATE / 2);
-        seconds(35, 60);
-        assertThat(throttle.rate()).isEqualTo(RATE);
-    }
-
-    @Test
-    void ignores_a_rise_while_latency_stays_low() {
-        latency = 0.2;
-        seconds(0, 20);
-        latency = 4;
-        seconds(20, 30);
-
-        assertThat(throttle.rate()).isEqualTo(RATE);
-    }
-
-    @Test
     void continues_after_the_clock_goes_back_by_days() {
         throttle.consume(65_536, NOON);
         assertThat(throttle.delay(NOON.minus(Duration.ofDays(3))).compareTo(Duration.ofSeconds(1))).isNegative();
@@ -84,49 +61,46 @@ class ThrottleTest {
     }
 
     @Test
-    void without_clients_reaches_the_limit_within_seconds() {
-        Throttle fast = new Throttle(GIBIBYTE, () -> latency);
+    void runs_no_step_while_the_limit_is_exceeded() {
+        throttle.consume(3_000_000, NOON);
 
-        useFully(fast, 0, 7);
-
-        assertThat(fast.rate()).isEqualTo(GIBIBYTE);
+        assertThat(throttle.run(NOON, () -> fail("the step has run"))).isGreaterThan(Duration.ofSeconds(2));
     }
 
     @Test
-    void rises_while_clients_stay_fast_and_falls_when_they_slow_down() {
-        Throttle fast = new Throttle(GIBIBYTE, () -> latency);
-        latency = 10;
-        useFully(fast, 0, 60);
-        assertThat(fast.rate()).isBetween(4 * Throttle.FIRST_RATE, 5 * Throttle.FIRST_RATE);
-
-        latency = 100;
-        useFully(fast, 60, 63);
-
-        assertThat(fast.rate()).isLessThan(Throttle.FIRST_RATE);
+    void a_job_does_not_rest_without_clients() {
+        assertThat(step(WORK, Duration.ZERO)).isZero();
     }
 
     @Test
-    void returns_to_the_first_rate_while_jobs_move_nothing() {
-        Throttle fast = new Throttle(GIBIBYTE, () -> latency);
-        useFully(fast, 0, 7);
+    void a_job_rests_twice_as_long_as_it_has_worked_after_a_client_was_served() {
+        served++;
+        long begin = System.nanoTime();
 
-        for (int second = 7; second < 14; second++) {
-            fast.delay(NOON.plusSeconds(second));
-        }
+        Duration rest = step(WORK, Duration.ZERO);
 
-        assertThat(fast.rate()).isEqualTo(Throttle.FIRST_RATE);
+        assertThat(rest).isBetween(WORK.multipliedBy(2), Duration.ofNanos(2 * (System.nanoTime() - begin)));
+        assertThat(step(WORK, Duration.ZERO)).isZero();
     }
 
-    private static void useFully(Throttle throttle, int from, int to) {
-        for (int second = from; second < to; second++) {
-            throttle.delay(NOON.plusSeconds(second));
-            throttle.consume((long) throttle.rate(), NOON.plusSeconds(second));
-        }
+    @Test
+    void a_step_that_has_waited_for_a_peer_does_not_lead_to_a_long_rest() {
+        served++;
+
+        assertThat(step(Throttle.MAX_REST.dividedBy(2).plus(WORK), Duration.ZERO)).isEqualTo(Throttle.MAX_REST);
     }
 
-    private void seconds(int from, int to) {
-        for (int second = from; second < to; second++) {
-            throttle.delay(NOON.plusSeconds(second));
-        }
+    @Test
+    void a_longer_pause_of_the_job_stays() {
+        served++;
+
+        assertThat(step(WORK, Duration.ofMinutes(1))).hasMinutes(1);
+    }
+
+    private Duration step(Duration work, Duration pause) {
+        return throttle.run(NOON, () -> {
+            Uninterruptibles.sleepUninterruptibly(work);
+            return pause;
+        });
     }
 }
