@@ -16,7 +16,6 @@ import apidrive.bench.client.BucketClient;
 import apidrive.bench.client.Parallel;
 import apidrive.bench.client.Payload;
 import apidrive.bench.measure.Markdown;
-import apidrive.bench.measure.Seconds;
 import apidrive.common.sql.Sql;
 import apidrive.postgres.embedded.EmbeddedDatabase;
 import apidrive.postgres.embedded.EmbeddedDirectory;
@@ -40,7 +39,7 @@ final class NodeWithFiles extends ApiDrive {
     private static final int BATCH = 20;  // folders in a transaction
     private static final long POLL_MILLIS = 200;
     private static final long WATCH_MILLIS = 10_000;
-    private static final int MAX_WATCHES = 30;
+    private static final int MAX_WATCHES = 90;
     private static final double CALM_SHARE = 0.1;  // of the time, in statements
     private static final String BUSY_MILLIS = "SELECT COALESCE(sum(total_exec_time), 0) FROM pg_stat_statements";
 
@@ -84,7 +83,7 @@ final class NodeWithFiles extends ApiDrive {
         whileStopped(this::fill);
         runOnBoth("CREATE EXTENSION IF NOT EXISTS pg_stat_statements");
         summary += "; " + awaitDump();
-        summary += Markdown.format("; the jobs needed %.0f s more", Seconds.of(this::awaitCalm));
+        summary += "; " + awaitCalm();
         System.err.println(name() + ": " + summary);
     }
 
@@ -152,15 +151,16 @@ final class NodeWithFiles extends ApiDrive {
         }
     }
 
-    /** After the fill, the jobs count and verify all files once. */
-    private void awaitCalm() throws Exception {
+    /** After the fill, the jobs count and verify all files once. Says how long that took. */
+    private String awaitCalm() throws Exception {
         for (int watch = 0; watch < MAX_WATCHES; watch++) {
             double before = busyMillis();
             Thread.sleep(WATCH_MILLIS);
             if (busyMillis() - before < CALM_SHARE * WATCH_MILLIS) {
-                return;
+                return Markdown.format("the jobs were calm %d s later", watch * WATCH_MILLIS / 1000);
             }
         }
+        return "**the jobs were still busy when the race began**";
     }
 
     private double busyMillis() throws IOException, SQLException {
