@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.STORE_FULL;
 import static apidrive.piece.ByteStore.MAX_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -197,9 +198,9 @@ class LocalStoreTest extends ByteStoreContract {
                 SELECT gen_random_uuid(), gen_random_uuid(), 1, 'x' FROM generate_series(1, 12000);
                 UPDATE apidrive.slot_shard SET room = 12000 * apidrive.room(1), bytes = 12000 WHERE shard = 0;
                 ANALYZE apidrive.piece_data""");
+        PieceTable table = new PieceTable(new Database(database.runner()), disk, MANY_SLOTS, () -> true);
 
-        assertThat(new PieceTable(new Database(database.runner()), disk, MANY_SLOTS, () -> true).count())
-                .isEqualTo(12_000);
+        await().untilAsserted(() -> assertThat(table.count()).isEqualTo(12_000));  // statistics follow a commit later
     }
 
     @Test
