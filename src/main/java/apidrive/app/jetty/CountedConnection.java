@@ -21,6 +21,7 @@ import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.http.MetaData;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.IdleTimeout;
+import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.Request;
@@ -103,7 +104,15 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     @Override
     public void onOpen() {
         memory.add(this);
+        shortenTimeoutIfStopping();
         super.onOpen();
+    }
+
+    /** A stop shortens the timeouts only once, and would wait for a connection that opens or ends a request later. */
+    private void shortenTimeoutIfStopping() {
+        if (getConnector().isShutdown()) {
+            getEndPoint().setIdleTimeout(((AbstractConnector) getConnector()).getShutdownIdleTimeout());
+        }
     }
 
     @Override
@@ -125,6 +134,12 @@ final class CountedConnection extends HttpConnection implements ConnectionMemory
     @Override
     protected HttpStreamOverHTTP1 newHttpStream(String method, String uri, HttpVersion version) {
         return new HttpStreamOverHTTP1(method, uri, version) {
+            @Override
+            public void setIdleTimeout(long millis) {
+                super.setIdleTimeout(millis);
+                shortenTimeoutIfStopping();
+            }
+
             @Override
             public void send(MetaData.Request head, MetaData.Response response, boolean isLast, ByteBuffer content,
                     Callback callback) {

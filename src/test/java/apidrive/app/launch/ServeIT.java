@@ -85,6 +85,29 @@ class ServeIT {
         }
     }
 
+    /** A refused request ends only with its body, and so can outlast the start of a stop. */
+    @Test
+    void does_not_wait_for_a_connection_whose_request_ends_during_the_stop() throws Exception {
+        try (WarProcess node = WarProcess.start(folder.resolve("log"), "--port", "0", "--data",
+                folder.resolve("data").toString())) {
+            URI url = node.awaitUrl();
+            try (Socket socket = new Socket(url.getHost(), url.getPort())) {
+                OutputStream out = socket.getOutputStream();
+                out.write("PUT /api/admin/policy HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 2000000\r\n\r\n"
+                        .getBytes(UTF_8));
+                out.write(new byte[1_999_999]);
+                assertThat(new String(socket.getInputStream().readNBytes(12), UTF_8)).isEqualTo("HTTP/1.1 401");
+
+                node.signal("TERM");
+                Thread.sleep(400);  // after the stop has begun, and before its idle timeout of a second
+                out.write(0);
+
+                assertThat(node.awaitExit()).isEqualTo(143);
+            }
+            assertThat(node.output()).doesNotContain("did not stop cleanly");
+        }
+    }
+
     @Test
     void serves_its_libraries_and_an_extra_port_and_refuses_bare_line_feeds() throws Exception {
         int port = Ports.next();
