@@ -114,7 +114,7 @@ class UploadListIT extends PageFixture {
         browser.press("Delete");
         browser.clickOn("#delete [value=forget]");
 
-        assertThat(browser.driver.findElements(By.cssSelector(ROWS))).isEmpty();
+        browser.await("an empty list", () -> browser.driver.findElements(By.cssSelector(ROWS)).isEmpty());
         browser.open(node.uri("/"));
         assertThat(browser.driver.findElements(By.cssSelector(ROWS))).isEmpty();
         assertThat(status("HEAD", link)).isEqualTo(200);
