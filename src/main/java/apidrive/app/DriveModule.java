@@ -146,7 +146,7 @@ final class DriveModule implements AutoCloseable {
                 config.chunks().slots() * Chunk.MAX_BYTES);
         context.health().add(Topic.SMALL_FILES, inline::check);
         Services services = new Services(directory, listing, new Trash(directory, database), chunks,
-                objects.writer(), objects.pinner(), objects.reader(), pieces.reader(),
+                objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), pieces.direct(),
                 new StagedObjects(directory, database), objects.owners().limits(), objects.owners().accessChecks(),
                 new AdministratorReads(database, context.clock()), new Activity(database),
                 new Rewinds(directory, database), inline);

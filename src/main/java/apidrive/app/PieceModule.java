@@ -34,14 +34,20 @@ import apidrive.piece.SpaceStorage;
 import apidrive.piece.StoreConnector;
 import apidrive.piece.StripeReader;
 import apidrive.piece.StripeWriter;
+import apidrive.piece.large.DirectUploads;
+import apidrive.piece.large.LargePieces;
+import apidrive.piece.large.ObjectStoreScrub;
 
 /** The part of a node that moves contents to stores, reads them there, and repairs them. */
 final class PieceModule implements AutoCloseable {
     private static final long STOP_SECONDS = 5;
+    private static final int PARTS_AT_ONCE = 32;  // requests that send parts to the object store
 
     /** Each download and each job has a fixed maximum of tasks, which limits the threads. */
     private final ExecutorService transfers = Executors.newCachedThreadPool(Threads.named("apidrive-piece"));
+    private final ExecutorService parts = Executors.newFixedThreadPool(PARTS_AT_ONCE, Threads.named("apidrive-part"));
     private final PieceReader reader;
+    private final DirectUploads direct;
     private final PieceMover mover;
     private final SpaceStorage spaces;
     private final StoreProblemsJob problems;
@@ -58,9 +64,11 @@ final class PieceModule implements AutoCloseable {
         PieceTables tables = PieceTables.of(context.directoryDatabase(), context.config());
         StripeReader stripes = new StripeReader(tables.pieces(), connector, clock);
         StripeWriter writer = new StripeWriter(tables.deletions(), connector, transfers);
-        this.reader = new PieceReader(tables.sets(), tables.pieces(), stripes,
+        LargePieces large = new LargePieces(tables.pieces(), tables.deletions(), stores::openLarge, parts, clock);
+        this.direct = new DirectUploads(tables.policies(), large);
+        this.reader = new PieceReader(tables.sets(), tables.pieces(), stripes, large,
                 storage.local().service().blocks()::isBlocked, transfers);
-        this.mover = new PieceMover(tables, storage.objects().reader(), reader, stripes, writer, clock);
+        this.mover = new PieceMover(tables, storage.objects().reader(), reader, stripes, writer, large, clock);
         Database database = context.directoryDatabase();
         this.spaces = new SpaceStorage(database,
                 context.spaces(), new SpaceStorage.Network(context.config().network().copies(), network::size,
@@ -78,6 +86,10 @@ final class PieceModule implements AutoCloseable {
 
     PieceReader reader() {
         return reader;
+    }
+
+    DirectUploads direct() {
+        return direct;
     }
 
     PieceMover mover() {
@@ -115,6 +127,7 @@ final class PieceModule implements AutoCloseable {
 
     @Override
     public void close() {
+        parts.shutdown();  // uploads wait for the parts in its queue
         transfers.shutdownNow();
         try {
             transfers.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
@@ -132,9 +145,11 @@ final class PieceModule implements AutoCloseable {
         PieceTables tables = PieceTables.of(lock.database(), context.config());
         StripeReader stripes = new StripeReader(tables.pieces(), stores::open, clock);
         StripeWriter writer = new StripeWriter(tables.deletions(), stores::open, transfers);
-        List<Job> locked = new ArrayList<>(List.of(new ServerListJob(tables, stores::servers, network::isReachable)));
+        LargePieces large = new LargePieces(tables.pieces(), tables.deletions(), stores::openLarge, parts, clock);
+        List<Job> locked = new ArrayList<>(List.of(new ServerListJob(tables, stores::servers, network::isReachable),
+                new ObjectStoreScrub(tables.stores(), large)));
         locked.addAll(new PieceJobs(tables, stores::open, stripes, writer, transfers, clock).create(
-                new PieceMover(tables, storage.objects().reader(), reader, stripes, writer, clock),
+                new PieceMover(tables, storage.objects().reader(), reader, stripes, writer, large, clock),
                 new RepairDelays(context.config().network().healDelay(), directory.storeRepairDelay()),
                 new DeletionGuards(network::isReplaced, storage.replication().release()::isLowOnSpace,
                         lock::confirm)));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import apidrive.api.storage.CloudResource;
+import apidrive.api.storage.ObjectStoreResource;
 import apidrive.api.storage.ProviderListResource;
 import apidrive.api.storage.ProviderSignIn;
 import apidrive.api.storage.ProviderSignInResource;
@@ -16,6 +17,7 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
 import apidrive.directory.base.connection.FullNodeList;
+import apidrive.directory.features.store.ObjectStoreSums;
 import apidrive.directory.features.store.StoreAddress;
 import apidrive.directory.features.store.StoreKind;
 import apidrive.directory.features.store.Stores;
@@ -25,6 +27,7 @@ import apidrive.piece.ByteStore;
 import apidrive.piece.StoreConnector;
 import apidrive.piece.cloud.CloudAccounts;
 import apidrive.piece.cloud.Clouds;
+import apidrive.piece.large.LargeStore;
 import apidrive.piece.server.PieceRoutes;
 import apidrive.piece.server.PieceTable;
 import apidrive.piece.server.ServerInfo;
@@ -51,6 +54,7 @@ final class StoreModule implements AutoCloseable {
         connectors.put(StoreKind.SERVER, servers);
         this.clouds = new Clouds(context.config().clouds(), stores, context.clock());
         Stream.of(StoreKind.values()).filter(StoreKind::isCloud).forEach(kind -> connectors.put(kind, clouds));
+        connectors.put(StoreKind.OBJECT_STORE, clouds);
         resources.addAll(cloudResources(context, access));
         this.fullNodes = new FullNodeList(context.directory().connection(), network.view().self(),
                 context.config().members().urlsFor(context.config().url().getHost()));
@@ -71,6 +75,11 @@ final class StoreModule implements AutoCloseable {
     /** Opens a store of any kind. */
     ByteStore open(StoreAddress address) {
         return connectors.get(address.kind()).open(address);
+    }
+
+    /** Opens the object store of the drive. */
+    LargeStore openLarge(StoreAddress address) {
+        return clouds.openLarge(address);
     }
 
     FullNodeList fullNodes() {
@@ -109,6 +118,7 @@ final class StoreModule implements AutoCloseable {
                 new CloudAccounts(directory, stores, context.clock()), new Sessions(directory),
                 new LoginThrottle(directory, context.clock()));
         return List.of(new CloudResource(access.authenticator(), stores, clouds),
+                new ObjectStoreResource(access.authenticator(), stores, new ObjectStoreSums(directory), clouds),
                 new SignOutLinkResource(access.authenticator(), signIn.sessions()),
                 new ProviderListResource(clouds.providers(), config.publicUrl()),
                 new ProviderSignInResource(signIn, stores, access.providerSignInSigner(), config.publicUrl()));

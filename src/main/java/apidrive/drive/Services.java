@@ -20,10 +20,11 @@ import apidrive.object.read.OpenObject;
 import apidrive.object.write.ObjectPinner;
 import apidrive.object.write.ObjectWriter;
 import apidrive.piece.PieceReader;
+import apidrive.piece.large.DirectUploads;
 
 /** The layers below a {@link Drive}, which all callers share. */
 public record Services(Directory directory, Listing listing, Trash trash, ReplicatedChunks chunks, ObjectWriter writer,
-        ObjectPinner pinner, ObjectReader reader, PieceReader pieces, StagedObjects staged,
+        ObjectPinner pinner, ObjectReader reader, PieceReader pieces, DirectUploads direct, StagedObjects staged,
         OwnerLimits owners, AccessCheckJob accessChecks, AdministratorReads reads,
         Activity activity, Rewinds rewinds, InlineUsageJob inline) {
     /**

@@ -2,6 +2,7 @@ package apidrive.piece;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -24,12 +25,13 @@ public record PieceJobs(PieceTables tables, StoreConnector connector, StripeRead
             "Replaces pieces that are damaged, or whose store is lost or is being removed", 4);
 
     public List<Job> create(PieceMover mover, RepairDelays delays, DeletionGuards guards) {
+        SpacesToMove toMove = new SpacesToMove(tables);
         return List.of(
                 new ParallelJob<>(CHECK, now -> tables.stores().owners(store -> true),
                         id -> new StoreCheck(id, tables.stores(), connector, delays), executor, clock),
-                new ParallelJob<>(MOVE, now -> asOwners(tables.policies().spaces()),
+                new ParallelJob<>(MOVE, now -> asOwners(toMove.next()),
                         space -> new SpaceMove(space, tables.policies(), mover), executor, clock),
-                new ParallelJob<>(SCRUB, now -> tables.stores().owners(store -> store.failure().isEmpty()),
+                new ParallelJob<>(SCRUB, now -> tables.stores().owners(StoreScrub::appliesTo),
                         id -> new StoreScrub(id, tables, reader, connector), executor, clock),
                 new ParallelJob<>(REPAIR, now -> asOwners(tables.pieces().spacesToRepair(toEvacuate(delays, now))),
                         space -> new SpaceRepair(space, tables, reader, writer, delays), executor, clock),
@@ -42,7 +44,7 @@ public record PieceJobs(PieceTables tables, StoreConnector connector, StripeRead
     }
 
     /** Each space is its own owner. */
-    private static Map<Integer, Integer> asOwners(List<Integer> spaces) {
+    private static Map<Integer, Integer> asOwners(Collection<Integer> spaces) {
         return Maps.toMap(spaces, space -> space);
     }
 }

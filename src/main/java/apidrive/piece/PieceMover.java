@@ -16,6 +16,7 @@ import java.util.Optional;
 
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.directory.features.store.Layout;
 import apidrive.directory.features.store.Movable;
@@ -27,6 +28,8 @@ import apidrive.directory.files.version.FileVersion;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.RangeReader;
 import apidrive.object.read.StoredBytes;
+import apidrive.piece.large.DirectUpload;
+import apidrive.piece.large.LargePieces;
 
 /** Moves objects to stores: from the chunks of the network, or from other stores. Thread-safe. */
 public final class PieceMover {
@@ -38,16 +41,18 @@ public final class PieceMover {
     private final PieceReader pieceReader;
     private final StripeReader stripeReader;
     private final StripeWriter writer;
+    private final LargePieces large;
     private final InstantSource clock;
     private final Bulkhead moves = Bulkhead.ofHeap(HEAP_PER_MOVE, "too many uploads are waiting for stores");
 
     public PieceMover(PieceTables tables, ObjectReader objectReader, PieceReader pieceReader,
-            StripeReader stripeReader, StripeWriter writer, InstantSource clock) {
+            StripeReader stripeReader, StripeWriter writer, LargePieces large, InstantSource clock) {
         this.tables = tables;
         this.objectReader = objectReader;
         this.pieceReader = pieceReader;
         this.stripeReader = stripeReader;
         this.writer = writer;
+        this.large = large;
         this.clock = clock;
     }
 
@@ -105,10 +110,12 @@ public final class PieceMover {
         boolean step() {
             try {
                 if (source == null) {
-                    source = objectReader.openStored(object.root(), pieceReader.of(object));
+                    source = objectReader.openStored(object.root(),
+                            pieceReader.of(object.space(), root -> object.pin()));
                 }
                 if (stripe < set.stripes(source.size())) {
-                    tables.pieces().stripe(set, stripe).ifPresentOrElse(this::verify, this::write);
+                    tables.pieces().stripe(set, stripe).ifPresentOrElse(this::verify,
+                            set.layout().isInObjectStore() ? this::writeLarge : this::write);
                     stripe++;
                 }
                 if (stripe < set.stripes(source.size())) {
@@ -137,7 +144,30 @@ public final class PieceMover {
 
         /** Throws STORE_UNAVAILABLE if the store may only be asleep. */
         private boolean isGone(Piece piece, Piece.Place place) {
-            return !place.store().isUsable() || piece.isDamaged() || stripeReader.fetch(piece).isEmpty();
+            if (!place.store().isUsable() || piece.isDamaged()) {
+                return true;
+            }
+            return set.layout().isInObjectStore() ? !large.verify(piece) : stripeReader.fetch(piece).isEmpty();
+        }
+
+        private void writeLarge() {
+            Store store = tables.stores().objectStore().filter(Store::isUsable)
+                    .orElseThrow(() -> STORE_UNAVAILABLE.because("the object store is being removed"));
+            long from = (long) stripe * set.stripeBytes();
+            long to = Math.min(from + set.stripeBytes(), source.size());
+            try (DirectUpload upload =
+                            new DirectUpload(large, store, () -> tables.sets().extendClaim(set, clock.instant()));
+                    RangeReader range = source.openRange(from, to)) {
+                DataInputStream in = new DataInputStream(range.stream());
+                for (long position = from; position < to; position += Chunk.MAX_BYTES) {
+                    byte[] leaf = new byte[(int) Math.min(Chunk.MAX_BYTES, to - position)];
+                    in.readFully(leaf);
+                    upload.add(Chunk.of(leaf));
+                }
+                tables.pieces().add(new Stripe(set, stripe, upload.finish()), clock.instant());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         private void write() {
@@ -167,7 +197,7 @@ public final class PieceMover {
             try {
                 return read(source);
             } catch (ProblemException failure) {
-                List<StoredBytes> codings = pieceReader.allCodings(object.content(), ChunkId.of(object.root()));
+                List<StoredBytes> codings = pieceReader.allCodings(object.pin(), ChunkId.of(object.root()));
                 for (StoredBytes earlier : codings.stream().skip(1).toList()) {
                     try {
                         byte[] bytes = read(earlier);

@@ -1,7 +1,6 @@
 package apidrive.piece;
 
 import static apidrive.common.problem.Problem.CHUNK_BLOCKED;
-import static apidrive.common.problem.Problem.OBJECT_DELETED;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -10,21 +9,22 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import apidrive.common.job.Futures;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
-import apidrive.directory.features.store.Movable;
 import apidrive.directory.features.store.PieceSet;
 import apidrive.directory.features.store.PieceSets;
 import apidrive.directory.features.store.Pieces;
-import apidrive.directory.features.store.Stripe;
 import apidrive.directory.files.version.FileVersion;
 import apidrive.object.read.MovedObjects;
 import apidrive.object.read.RangeReader;
 import apidrive.object.read.StoredBytes;
+import apidrive.piece.large.LargePieces;
+import apidrive.piece.large.LargeRange;
 
 /** Reads ranges of the objects that have moved to stores. Thread-safe. */
 public final class PieceReader {
@@ -33,15 +33,17 @@ public final class PieceReader {
     private final PieceSets sets;
     private final Pieces pieces;
     private final StripeReader stripes;
+    private final LargePieces large;
     private final Predicate<ChunkId> isBlocked;
     private final Executor executor;
 
     /** {@code isBlocked} tests whether an administrator has blocked a root chunk. */
-    public PieceReader(PieceSets sets, Pieces pieces, StripeReader stripes, Predicate<ChunkId> isBlocked,
-            Executor executor) {
+    public PieceReader(PieceSets sets, Pieces pieces, StripeReader stripes, LargePieces large,
+            Predicate<ChunkId> isBlocked, Executor executor) {
         this.sets = sets;
         this.pieces = pieces;
         this.stripes = stripes;
+        this.large = large;
         this.isBlocked = isBlocked;
         this.executor = executor;
     }
@@ -62,13 +64,14 @@ public final class PieceReader {
         };
     }
 
-    MovedObjects of(Movable object) {
-        return root -> open(root, () -> sets.active(object));
+    /** Finds the bytes of the objects in a space whose pins {@code pins} returns for their roots. */
+    public MovedObjects of(int space, Function<Digest, UUID> pins) {
+        return root -> open(root, () -> sets.active(space, pins.apply(root), root));
     }
 
     /** Returns each coding of an object whose pieces may still exist, also if its file was deleted; the best first. */
-    public List<StoredBytes> allCodings(UUID content, ChunkId root) {
-        return sets.complete(content, root).stream().map(this::open).toList();
+    public List<StoredBytes> allCodings(UUID pin, ChunkId root) {
+        return sets.complete(pin, root).stream().map(this::open).toList();
     }
 
     private Optional<StoredBytes> open(Digest root, Supplier<Optional<PieceSets.Active>> active) {
@@ -84,6 +87,9 @@ public final class PieceReader {
 
     private StoredBytes open(PieceSets.Active active) {
         return new StoredBytes(active.size(), (from, to) -> {
+            if (active.set().layout().isInObjectStore()) {
+                return LargeRange.open(large, active.set(), from, Math.min(to, active.size()));
+            }
             Range range = new Range(active, from, to);
             return new RangeReader(range::await, range::close, range::next);
         });
@@ -136,9 +142,7 @@ public final class PieceReader {
         }
 
         private byte[] read(int stripe, int number) {
-            Stripe found = pieces.stripe(set, stripe).orElseThrow(() ->
-                    OBJECT_DELETED.because("the file was deleted or moved to other stores while it was read"));
-            return stripes.read(found, number);
+            return stripes.read(pieces.require(set, stripe), number);
         }
     }
 }

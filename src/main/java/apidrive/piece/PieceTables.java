@@ -5,6 +5,7 @@ import java.time.Duration;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.sql.Database;
 import apidrive.directory.features.store.ChunkReleases;
+import apidrive.directory.features.store.ObjectStoreSums;
 import apidrive.directory.features.store.PieceDeletions;
 import apidrive.directory.features.store.PieceSets;
 import apidrive.directory.features.store.Pieces;
@@ -13,7 +14,7 @@ import apidrive.directory.features.store.StoreStates;
 
 /** The tables of the directory that the jobs for pieces use. */
 public record PieceTables(StoreStates stores, StoragePolicies policies, PieceSets sets, Pieces pieces,
-        PieceDeletions deletions, ChunkReleases releases) {
+        PieceDeletions deletions, ChunkReleases releases, ObjectStoreSums sums) {
     public static PieceTables of(Database directory, NodeConfig config) {
         return of(directory, config.directory().restoreWindow(), !config.network().isOpen());
     }
@@ -22,6 +23,7 @@ public record PieceTables(StoreStates stores, StoragePolicies policies, PieceSet
     static PieceTables of(Database directory, Duration restoreWindow, boolean hasDumps) {
         return new PieceTables(new StoreStates(directory), new StoragePolicies(directory),
                 new PieceSets(directory, restoreWindow), new Pieces(directory, restoreWindow),
-                new PieceDeletions(directory), new ChunkReleases(directory, restoreWindow, hasDumps));
+                new PieceDeletions(directory), new ChunkReleases(directory, restoreWindow, hasDumps),
+                new ObjectStoreSums(directory));
     }
 }

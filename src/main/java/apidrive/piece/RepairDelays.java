@@ -13,8 +13,8 @@ public record RepairDelays(Duration server, Duration external) {
         return store.failure().filter(failure -> !failure.since().plus(delay).isAfter(now)).isPresent();
     }
 
-    /** Whether the pieces of a store belong elsewhere. */
+    /** Whether the pieces of a store belong in others of its kind. The object store has no other. */
     boolean needsEvacuation(Store store, Instant now) {
-        return store.isDraining() || isLost(store, now);
+        return store.address().kind() != StoreKind.OBJECT_STORE && (store.isDraining() || isLost(store, now));
     }
 }

@@ -135,6 +135,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
             case MEMBERS -> "on your computers";
             case CLOUDS -> "in your cloud storage";
             case EXTERNAL -> "on your computers and in your cloud storage";
+            case OBJECT_STORE -> "in the object store";
         };
     }
 
@@ -144,6 +145,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
             case MEMBERS -> "computer";
             case CLOUDS -> "cloud";
             case EXTERNAL -> "place";
+            case OBJECT_STORE -> "store";
         };
     }
 }

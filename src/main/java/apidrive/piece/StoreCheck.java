@@ -18,6 +18,7 @@ final class StoreCheck implements ParallelJob.Task {
     private static final Duration INTERVAL = Duration.ofSeconds(3);
     private static final Duration CLOUD_INTERVAL = Duration.ofMinutes(5);  // providers count and bill requests
     private static final Duration FAILING_CLOUD_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration OBJECT_STORE_INTERVAL = Duration.ofSeconds(10);  // requests wait until it fails
 
     private final UUID id;
     private final StoreStates states;
@@ -45,8 +46,14 @@ final class StoreCheck implements ParallelJob.Task {
     }
 
     private boolean isDue(Store store, Instant now) {
-        Duration cloudInterval = store.failure().isPresent() ? FAILING_CLOUD_INTERVAL : CLOUD_INTERVAL;
-        return !store.address().kind().isCloud() || !checkedAt.plus(cloudInterval).isAfter(now);
+        StoreKind kind = store.address().kind();
+        Duration interval = Duration.ZERO;
+        if (kind.isCloud()) {
+            interval = store.failure().isPresent() ? FAILING_CLOUD_INTERVAL : CLOUD_INTERVAL;
+        } else if (kind == StoreKind.OBJECT_STORE && store.failure().isEmpty()) {
+            interval = OBJECT_STORE_INTERVAL;
+        }
+        return interval.isZero() || !checkedAt.plus(interval).isAfter(now);
     }
 
     private void check(Store store, Instant now) {

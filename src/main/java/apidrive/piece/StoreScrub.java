@@ -48,6 +48,11 @@ final class StoreScrub implements ParallelJob.Task {
         this.connector = connector;
     }
 
+    /** The object store is too large to be read in full, and has a scrub of its own. */
+    static boolean appliesTo(Store store) {
+        return store.failure().isEmpty() && store.address().kind() != StoreKind.OBJECT_STORE;
+    }
+
     /** Lists the store, or verifies one piece. */
     @Override
     public Duration step(Instant now) {

@@ -2,7 +2,6 @@ package apidrive.piece;
 
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,8 +26,6 @@ import apidrive.directory.features.store.Store;
  * deleted afterwards. Thread-safe.
  */
 public final class StripeWriter {
-    /** A written piece is deleted again unless the directory records it within this time. */
-    private static final Duration RECORD_WITHIN = Duration.ofHours(1);
     /** Each round may wait for a store that hangs, so this limits the time of a write. */
     private static final int MAX_ROUNDS = 3;
 
@@ -65,7 +62,7 @@ public final class StripeWriter {
             if (places.isEmpty()) {
                 break;
             }
-            deletions.schedule(places.values(), now.plus(RECORD_WITHIN));
+            deletions.schedule(places.values(), now.plus(PieceDeletions.RECORD_WITHIN));
             Map<Integer, CompletableFuture<Piece>> puts = new LinkedHashMap<>();
             places.forEach((number, place) -> puts.put(number,
                     CompletableFuture.supplyAsync(() -> put(number, pieces.get(number), place), executor)));

@@ -56,6 +56,7 @@ import apidrive.object.ObjectHasher;
 import apidrive.object.read.ObjectReader;
 import apidrive.object.read.OpenObject;
 import apidrive.object.read.RangeReader;
+import apidrive.piece.large.LargePieces;
 import apidrive.piece.server.LocalStores;
 import apidrive.testing.TestDatabase;
 
@@ -88,9 +89,11 @@ final class SpaceWithStores implements AutoCloseable {
             stores.stream().filter(store -> store.id.equals(address.id())).findFirst().orElseThrow();
     private final StripeReader stripes = new StripeReader(tables.pieces(), connector, () -> now);
     private final StripeWriter writer = new StripeWriter(tables.deletions(), connector, Runnable::run);
+    private final LargePieces large =
+            new LargePieces(tables.pieces(), tables.deletions(), address -> null, Runnable::run, () -> now);
     private final PieceReader reader =
-            new PieceReader(tables.sets(), tables.pieces(), stripes, root -> false, Runnable::run);
-    final PieceMover mover = new PieceMover(tables, objects, reader, stripes, writer, () -> now);
+            new PieceReader(tables.sets(), tables.pieces(), stripes, large, root -> false, Runnable::run);
+    final PieceMover mover = new PieceMover(tables, objects, reader, stripes, writer, large, () -> now);
 
     SpaceWithStores(int storeCount) {
         addSpace(NAME, account);

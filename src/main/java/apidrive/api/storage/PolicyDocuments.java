@@ -38,7 +38,11 @@ final class PolicyDocuments {
 
     private static Layout layout(Fields fields) {
         Location location = Location.parse(fields.required("Location"))
-                .orElseThrow(() -> MALFORMED.because("Location must be servers, members, clouds or external"));
+                .orElseThrow(() -> MALFORMED.because("Location must be servers, members, clouds, external or "
+                        + "object_store"));
+        if (location == Location.OBJECT_STORE) {
+            return Layout.OBJECT_STORE;
+        }
         Optional<Integer> copies = fields.number("Copies", 1, Layout.MAX_PARITY + 1).map(Long::intValue);
         Optional<Integer> data = fields.number("DataPieces", 1, Layout.MAX_DATA).map(Long::intValue);
         Optional<Integer> parity = fields.number("ParityPieces", 0, Layout.MAX_PARITY).map(Long::intValue);

@@ -35,7 +35,7 @@ final class StatusDocuments {
         return shares.stream().map(share -> store(share, caller)).toList();
     }
 
-    private static Document store(StorageReport.Share share, Caller caller) {
+    static Document store(StorageReport.Share share, Caller caller) {
         Store store = share.store();
         Document document = new Document().with("Id", store.id().toString()).with("Name", store.name())
                 .with("Kind", store.address().kind().text()).with("IsShared", store.space().isEmpty())

@@ -103,8 +103,8 @@ final class ChunkRestore {
         int copies = IntStream.of(first.copies(), item.copies()).filter(count -> count > 0).findFirst()
                 .orElse(defaultCopies);
         ObjectHasher hasher = new ObjectHasher();
-        ObjectChunker chunker = new ObjectChunker(sink(item, copies), item.isPublic() ? hasher::update : leaf -> { },
-                ObjectChunker.State.EMPTY);
+        ObjectChunker chunker = new ObjectChunker(sink(item, copies),
+                item.isPublic() ? leaf -> hasher.update(leaf.data()) : leaf -> { }, ObjectChunker.State.EMPTY);
         for (int number = 0; number < Segment.count(first.itemBytes()); number++) {
             byte[] data = (number == 0 ? first : point.read(item.key(), number)).data();
             chunker.readFrom(new ByteArrayInputStream(data), data.length);

@@ -1,5 +1,7 @@
 package apidrive.backup.restore;
 
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -38,6 +40,7 @@ import apidrive.object.read.ObjectReader;
 import apidrive.piece.PieceReader;
 import apidrive.piece.PieceTables;
 import apidrive.piece.StripeReader;
+import apidrive.piece.large.LargePieces;
 import apidrive.postgres.database.NodeDatabase;
 import apidrive.postgres.embedded.DirectoryCopy;
 import com.zaxxer.hikari.HikariDataSource;
@@ -98,8 +101,11 @@ public final class Export {
             SpaceTree tree = tree(directory);
             NodeDatabases stored = new NodeDatabases(nodes, tree.directory());
             PieceTables tables = PieceTables.of(directory, config);
+            LargePieces large = new LargePieces(tables.pieces(), tables.deletions(), address -> {
+                throw STORE_UNAVAILABLE.because("the file is in the object store");
+            }, threads, InstantSource.system());
             PieceReader pieces = new PieceReader(tables.sets(), tables.pieces(),
-                    new StripeReader(tables.pieces(), stored, InstantSource.system()), root -> false, threads);
+                    new StripeReader(tables.pieces(), stored, InstantSource.system()), large, root -> false, threads);
             return new SpaceExport(tree, new ObjectReader(stored, null, READ_AHEAD, threads),
                     content -> pieces.of(space, content), console)
                     .writeTo(target);

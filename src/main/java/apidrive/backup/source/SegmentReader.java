@@ -54,7 +54,7 @@ public final class SegmentReader {
 
     private Segment readPieces(CatalogItem item, int number, ChunkId root, ProblemException ofChunks) {
         ProblemException first = null;
-        for (StoredBytes coded : pieces.allCodings(item.content(), root)) {
+        for (StoredBytes coded : pieces.allCodings(item.pin(), root)) {
             try {
                 return read(item, number, coded, new Document());
             } catch (ProblemException e) {

@@ -2,6 +2,7 @@ package apidrive.common.wire;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,8 +10,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 
 /** A SHA-256 (FIPS 180-4), 32 bytes. Its array is never changed. */
 public final class Digest {
@@ -88,6 +91,19 @@ public final class Digest {
             throw new IllegalArgumentException("a SHA-256 has 32 bytes, not " + bytes.length);
         }
         return new Digest(bytes.clone());
+    }
+
+    /** Returns the bytes of these digests, one after the other. */
+    public static byte[] join(List<Digest> digests) {
+        ByteBuffer all = ByteBuffer.allocate(digests.size() * BYTES);
+        digests.forEach(digest -> all.put(digest.bytes));
+        return all.array();
+    }
+
+    /** Reads the result of {@link #join}. */
+    public static List<Digest> split(byte[] joined) {
+        return IntStream.range(0, joined.length / BYTES)
+                .mapToObj(i -> new Digest(Arrays.copyOfRange(joined, i * BYTES, (i + 1) * BYTES))).toList();
     }
 
     /** Parses 64 hexadecimal digits in any case; empty for any other text. */

@@ -16,6 +16,7 @@ import apidrive.common.wire.HashingStream;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.CredentialLimit;
+import apidrive.directory.features.store.Store;
 import apidrive.directory.files.quota.Ledger;
 import apidrive.directory.files.space.SpaceSettings;
 import apidrive.directory.files.version.Precondition;
@@ -36,8 +37,13 @@ import apidrive.object.write.ChunkTerms;
 import apidrive.object.write.ObjectWriter;
 import apidrive.object.write.UncommittedObject;
 import apidrive.object.write.UploadPreconditions;
+import apidrive.piece.large.DirectUpload;
+import apidrive.piece.large.DirectUploads;
 
-/** Stores the bytes of one request in the form that their space needs: inline or as chunks, encrypted or not. */
+/**
+ * Stores the bytes of one request in the form that their space needs: inline, as chunks or in the object store, and
+ * encrypted or not.
+ */
 public record ContentWriter(Services services, Caller caller, WriteConcern writeConcern, UploadLimit limit,
         Admission admission) {
     /** Pinning this many bytes counts as one chunk: it adds rows, which outlive the file by the restore window. */
@@ -79,7 +85,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         return store(destination, upload, mayBeInline(destination, upload.length()));
     }
 
-    /** Stores the bytes inline if {@code mayBeInline} and they are few enough and have room; otherwise as chunks. */
+    /** Stores the bytes inline if {@code mayBeInline} and they are few enough and have room. */
     StoredUpload store(Destination destination, Upload upload, boolean mayBeInline) throws IOException {
         admission.beginTransfer(upload.length());
         requireRoom(destination.room(), upload.length());
@@ -107,17 +113,40 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         ObjectHasher hasher = ObjectHasher.ofPrivate(body.hasher());
         if (mayBeInline) {
             byte[] first = bytes.readNBytes(InlineBytes.MAX_BYTES + 1);
-            boolean isWhole = first.length <= InlineBytes.MAX_BYTES;
-            if (isWhole && services.inline().tryAdd(first.length)) {
+            if (first.length <= InlineBytes.MAX_BYTES && services.inline().tryAdd(first.length)) {
                 return keepInline(upload, first, hasher);
             }
-            bytes = isWhole ? new ByteArrayInputStream(first) : prepend(first, bytes);
+            bytes = prepend(first, InlineBytes.MAX_BYTES + 1, bytes);
         }
         SpaceSettings settings = settings(destination, upload.length());
         ContentEncoding encoding = new ContentEncoding(ContentKey.random(), settings.isCompressed());
+        Optional<Store> objectStore = services.direct().storeFor(destination.space(), upload.length());
+        if (objectStore.isPresent() && upload.length() < 0) {
+            byte[] first = bytes.readNBytes(DirectUploads.MIN_BYTES);
+            objectStore = objectStore.filter(store -> first.length == DirectUploads.MIN_BYTES);
+            bytes = prepend(first, DirectUploads.MIN_BYTES, bytes);
+        }
+        if (objectStore.isPresent()) {
+            return storeDirectly(objectStore.get(), bytes, hasher, encoding, upload);
+        }
         UncommittedObject chunks = services.writer().writeEncrypted(bytes, hasher, encoding, upload.condition(),
                 upload.label(), privateTerms(settings));
         return StoredUpload.of(chunks, Optional.of(new PrivateContent(encoding, hasher.md5())), upload);
+    }
+
+    private StoredUpload storeDirectly(Store store, InputStream bytes, ObjectHasher hasher, ContentEncoding encoding,
+            Upload upload) throws IOException {
+        try (DirectUpload direct = services.direct().begin(store)) {
+            StoredObject object = services.writer().passEncrypted(bytes, hasher, encoding, upload.condition(),
+                    upload.label(), leaf -> {
+                        admitChunk();
+                        direct.add(leaf);
+                    });
+            PrivateContent content = new PrivateContent(encoding, hasher.md5(), Optional.empty(),
+                    Optional.of(services.direct().finish(direct, object)));
+            return new StoredUpload(new VersionDraft(services.directory().newPin(), object, Optional.of(content),
+                    upload.metadata(), upload.stat()), Optional.empty());
+        }
     }
 
     /**
@@ -148,8 +177,14 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         limit.admit().run();
     }
 
-    /** Unlike a SequenceInputStream, the result does not close {@code rest}, which may be one part of a form. */
-    private static InputStream prepend(byte[] first, InputStream rest) throws IOException {
+    /**
+     * Undoes a read of up to {@code wanted} bytes. Unlike a SequenceInputStream, the result does not close
+     * {@code rest}, which may be one part of a form.
+     */
+    private static InputStream prepend(byte[] first, int wanted, InputStream rest) throws IOException {
+        if (first.length < wanted) {
+            return new ByteArrayInputStream(first);
+        }
         PushbackInputStream all = new PushbackInputStream(rest, first.length);
         all.unread(first);
         return all;

@@ -3,8 +3,11 @@ package apidrive.drive.upload;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.MessageDigest;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
@@ -43,7 +46,10 @@ public final class PartJoiner {
 
     /** Starts reading the bytes of the parts. Checks no rights. The caller must close the result. */
     public RangeReader read(Multiparts.WithParts chosen) {
-        return services.reader().openRange(objects(chosen), MovedObjects.NONE, 0, chosen.size());
+        Map<Digest, UUID> pins = new HashMap<>();
+        chosen.parts().forEach(part -> pins.put(part.object().root(), part.pin()));
+        MovedObjects inStore = services.pieces().of(chosen.upload().space(), pins::get);
+        return services.reader().openRange(objects(chosen), inStore, 0, chosen.size());
     }
 
     /**

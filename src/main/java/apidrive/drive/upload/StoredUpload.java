@@ -12,7 +12,7 @@ public final class StoredUpload {
     private final VersionDraft draft;
     private final Optional<UncommittedObject> chunks;
 
-    /** {@code chunks} is empty if the bytes are inline, in the draft. */
+    /** {@code chunks} is empty if the draft has the bytes, or their pieces in the object store. */
     StoredUpload(VersionDraft draft, Optional<UncommittedObject> chunks) {
         this.draft = draft;
         this.chunks = chunks;

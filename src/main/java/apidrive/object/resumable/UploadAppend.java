@@ -94,7 +94,7 @@ public final class UploadAppend {
                 key.map(contentKey -> contentKey.encrypt(plain, claim.row().upload().received())).orElse(plain);
         ObjectHasher hash = restoreHash();
         hashes.put(claim.id(), hash.copy());
-        ObjectChunker chunker = new ObjectChunker(uploader, leaf -> update(hash, leaf), claim.row().state());
+        ObjectChunker chunker = new ObjectChunker(uploader, leaf -> update(hash, leaf.data()), claim.row().state());
         if (checksum.isPresent()) {
             MessageDigest digest = checksum.get().digest();
             receive(chunker, hash, encrypt.apply(new DigestInputStream(in, digest)), false);

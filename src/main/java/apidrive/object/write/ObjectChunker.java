@@ -29,12 +29,12 @@ public final class ObjectChunker {
 
     private final ChunkSink sink;
     private final TreeBuilder tree;
-    private final Consumer<byte[]> observer;
+    private final Consumer<Chunk> observer;
     private byte[] leaf = new byte[Chunk.MAX_BYTES];
     private int filled;
 
-    /** Resumes from {@code state}. {@code observer} gets the bytes of each further leaf, to hash them. */
-    public ObjectChunker(ChunkSink sink, Consumer<byte[]> observer, State state) {
+    /** Resumes from {@code state}. {@code observer} gets each further leaf, in order. */
+    public ObjectChunker(ChunkSink sink, Consumer<Chunk> observer, State state) {
         this.sink = sink;
         this.tree = new TreeBuilder(TreeShape.STANDARD, node -> sink.put(Chunk.of(node), Optional.empty()),
                 state.tree());
@@ -82,8 +82,9 @@ public final class ObjectChunker {
         if (tree.bytes() == 0 && filled > 0) {
             byte[] all = Arrays.copyOf(leaf, filled);
             if (!TreeNode.isNode(all)) {
-                observer.accept(all);
-                return finish(all, all.length, label, hashes);
+                Chunk only = Chunk.of(all);
+                observer.accept(only);
+                return finish(only, all.length, label, hashes);
             }
         }
         if (filled > 0) {
@@ -96,10 +97,10 @@ public final class ObjectChunker {
         return finish(null, tree.bytes(), label, hashes);
     }
 
-    /** Stores the root. {@code inlineData} is the whole object if it is its own root chunk, otherwise null. */
-    private StoredObject finish(byte[] inlineData, long size, Label label, Supplier<ObjectDigests> hashes) {
+    /** Stores the root. {@code only} is the whole object if it is its own root chunk, otherwise null. */
+    private StoredObject finish(Chunk only, long size, Label label, Supplier<ObjectDigests> hashes) {
         ObjectDigests digests = hashes.get();
-        Chunk root = Chunk.of(inlineData == null ? tree.root(digests) : inlineData);
+        Chunk root = only == null ? Chunk.of(tree.root(digests)) : only;
         StoredObject object = new StoredObject(root.digest(), size, digests, label);
         sink.put(root, digests.equals(ObjectDigests.NONE) ? Optional.empty() : Optional.of(object));
         sink.drain();
@@ -110,6 +111,6 @@ public final class ObjectChunker {
         Chunk chunk = Chunk.of(bytes);
         sink.put(chunk, Optional.empty());
         tree.leaf(chunk.digest(), bytes.length);
-        observer.accept(bytes);
+        observer.accept(chunk);
     }
 }

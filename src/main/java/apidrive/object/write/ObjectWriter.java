@@ -53,7 +53,7 @@ public final class ObjectWriter {
     public UncommittedObject write(InputStream in, UploadPreconditions condition, Label label, ChunkTerms terms)
             throws IOException {
         ObjectHasher hasher = new ObjectHasher();
-        return write(in, hasher::update, terms,
+        return write(in, leaf -> hasher.update(leaf.data()), terms,
                 chunker -> chunker.finish(label, () -> require(hasher.digests(), condition)));
     }
 
@@ -65,15 +65,17 @@ public final class ObjectWriter {
      */
     public UncommittedObject writeEncrypted(InputStream in, ObjectHasher plain, ContentEncoding encoding,
             UploadPreconditions condition, Label label, ChunkTerms terms) throws IOException {
-        InputStream bytes = !encoding.isCompressed() ? in : BlockCompression.compress(BlockStream.map(in, data -> {
-            requireAllowed(plain.bytes(), UploadPreconditions.NONE);  // the stored bytes may be far fewer
-            return data;
-        }));
-        return write(encoding.key().encrypt(bytes, 0), leaf -> { }, terms, chunker -> {
-            ObjectDigests digests = require(plain.digests(), condition);
-            StoredObject stored = chunker.finish(Label.NONE, () -> ObjectDigests.NONE);
-            return new StoredObject(stored.root(), plain.bytes(), digests, label);
-        });
+        return write(encode(in, plain, encoding), leaf -> { }, terms,
+                chunker -> finishEncrypted(chunker, plain, condition, label));
+    }
+
+    /**
+     * Like {@link #writeEncrypted}, but stores no chunk: it passes the leaves to {@code leaves} in order. The root is
+     * the same, so the bytes can become chunks later.
+     */
+    public StoredObject passEncrypted(InputStream in, ObjectHasher plain, ContentEncoding encoding,
+            UploadPreconditions condition, Label label, Consumer<Chunk> leaves) throws IOException {
+        return finishEncrypted(readAll(encode(in, plain, encoding), ChunkSink.NONE, leaves), plain, condition, label);
     }
 
     /** Describes a file that is stored inline, and checks it like {@link #writeEncrypted}. Stores nothing. */
@@ -92,18 +94,37 @@ public final class ObjectWriter {
         }
     }
 
-    private UncommittedObject write(InputStream in, Consumer<byte[]> leaves, ChunkTerms terms,
+    private InputStream encode(InputStream in, ObjectHasher plain, ContentEncoding encoding) {
+        InputStream bytes = !encoding.isCompressed() ? in : BlockCompression.compress(BlockStream.map(in, data -> {
+            requireAllowed(plain.bytes(), UploadPreconditions.NONE);  // the stored bytes may be far fewer
+            return data;
+        }));
+        return encoding.key().encrypt(bytes, 0);
+    }
+
+    private StoredObject finishEncrypted(ObjectChunker chunker, ObjectHasher plain, UploadPreconditions condition,
+            Label label) {
+        ObjectDigests digests = require(plain.digests(), condition);
+        StoredObject stored = chunker.finish(Label.NONE, () -> ObjectDigests.NONE);
+        return new StoredObject(stored.root(), plain.bytes(), digests, label);
+    }
+
+    private ObjectChunker readAll(InputStream in, ChunkSink sink, Consumer<Chunk> leaves) throws IOException {
+        ObjectChunker chunker = new ObjectChunker(sink, leaves, ObjectChunker.State.EMPTY);
+        chunker.readFrom(in, maxBytes);
+        if (chunker.bytes() == maxBytes && in.read() >= 0) {
+            throw tooLarge();
+        }
+        return chunker;
+    }
+
+    private UncommittedObject write(InputStream in, Consumer<Chunk> leaves, ChunkTerms terms,
             Function<ObjectChunker, StoredObject> finish) throws IOException {
         ChunkUploader uploader =
                 new ChunkUploader(chunks, terms.writeConcern(), terms.admission(), terms.pin().id(), terms.uploader());
         long start = System.nanoTime();
         try {
-            ObjectChunker chunker = new ObjectChunker(uploader, leaves, ObjectChunker.State.EMPTY);
-            chunker.readFrom(in, maxBytes);
-            if (chunker.bytes() == maxBytes && in.read() >= 0) {
-                throw tooLarge();
-            }
-            StoredObject object = finish.apply(chunker);
+            StoredObject object = finish.apply(readAll(in, uploader, leaves));
             if (System.nanoTime() - start > MAX_DURATION.toNanos()) {
                 throw TOO_LARGE.because("an upload may take at most " + MAX_DURATION.toDays() + " days per request");
             }

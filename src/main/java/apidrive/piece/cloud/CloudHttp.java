@@ -4,24 +4,31 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
+import apidrive.cluster.transport.AnswerStream;
 import apidrive.cluster.transport.OutgoingHttp;
 import apidrive.cluster.transport.PeerAddress;
 import apidrive.cluster.transport.PeerFailure;
 import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.text.LowerCase;
+import apidrive.common.wire.Chunk;
+import apidrive.piece.large.LargeStore;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -29,7 +36,9 @@ import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpStatus;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.io.entity.EntityTemplate;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
@@ -49,9 +58,16 @@ public final class CloudHttp implements AutoCloseable {
     private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(10);
     /** Locked, Too Many Requests and Service Unavailable: the server did nothing, and may accept the request soon. */
     private static final Set<Integer> TEMPORARY = Set.of(423, 429, 503);
+    private static final RequestConfig REQUESTS =
+            RequestConfig.custom().setAuthenticationEnabled(false).setProtocolUpgradeEnabled(false).build();
+    private static final int MIN_UPLOAD_BYTES_PER_SECOND = 64 << 10;
     private static final int MAX_ATTEMPTS = 3;
     private static final Duration DEFAULT_PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(5);  // for longer waits, jobs try again later
+
+    /** An answer to a request for a range. {@code bytes} is empty unless its status is 206; the caller closes it. */
+    record Download(CloudReply reply, Optional<InputStream> bytes) {
+    }
 
     private final boolean allowsPrivate;
     private final PeerAddress addresses;
@@ -68,18 +84,17 @@ public final class CloudHttp implements AutoCloseable {
         this(allowsPrivate, resolver, timeout, MAX_CONNECTIONS_PER_HOST);
     }
 
-    /** Creates a client with another limit of connections to one host. It has at most 256 in all. */
+    /** Creates a client with another limit of connections to one host. In all, it has that many or 256. */
     public CloudHttp(boolean allowsPrivate, PeerAddress.Resolver resolver, Duration timeout, int connectionsPerHost) {
         this.allowsPrivate = allowsPrivate;
         this.addresses = new PeerAddress(allowsPrivate, resolver);
         this.timeout = timeout;
-        this.client = OutgoingHttp.client(OutgoingHttp.connections(MAX_CONNECTIONS)
+        this.client = OutgoingHttp.client(OutgoingHttp.connections(Math.max(MAX_CONNECTIONS, connectionsPerHost))
                         .setMaxConnPerRoute(connectionsPerHost)
                         .setDnsResolver(OutgoingHttp.checked(this::resolve))
                         .setDefaultConnectionConfig(ConnectionConfig.custom().setConnectTimeout(CONNECT_TIMEOUT)
                                 .setValidateAfterInactivity(TimeValue.ZERO_MILLISECONDS).build()))
-                .setUserAgent("apidrive").setDefaultRequestConfig(RequestConfig.custom()
-                        .setAuthenticationEnabled(false).setProtocolUpgradeEnabled(false).build()).build();
+                .setUserAgent("apidrive").setDefaultRequestConfig(REQUESTS).build();
         timer.setRemoveOnCancelPolicy(true);
     }
 
@@ -138,22 +153,70 @@ public final class CloudHttp implements AutoCloseable {
 
     /** Sends a request once, and returns an answer of any status. Throws STORE_UNAVAILABLE. */
     public CloudReply exchange(CloudRequest request, int maxBytes) {
-        requireTls(request.url());
+        HttpEntity body = request.body().length == 0 ? null : new ByteArrayEntity(request.body(), null);
+        return exchange(request, body, maxBytes, timeout);
+    }
+
+    /** Like {@link #exchange}, with a body that is not in memory, and more time for a long one. */
+    CloudReply upload(CloudRequest request, LargeStore.Body body) {
+        HttpEntity entity = new EntityTemplate(body.size(), null, null, out -> copy(body.bytes().get(), out));
+        return exchange(request, entity, MAX_SHORT_ANSWER_BYTES,
+                timeout.plusSeconds(body.size() / MIN_UPLOAD_BYTES_PER_SECOND));
+    }
+
+    /**
+     * Sends a request for a range. The timeout applies until the answer begins, and then to each read of its bytes.
+     * Throws STORE_UNAVAILABLE.
+     */
+    Download download(CloudRequest request) {
         String host = request.url().getHost();
+        HttpUriRequestBase sent = prepare(request);
+        sent.setConfig(RequestConfig.copy(REQUESTS).setResponseTimeout(Timeout.of(timeout)).build());
+        return withDeadline(host, sent, timeout, () -> {
+            ClassicHttpResponse answer = client.executeOpen(null, sent, null);
+            if (answer.getCode() == HttpStatus.SC_PARTIAL_CONTENT && answer.getEntity() != null) {
+                return new Download(new CloudReply(host, answer.getCode(), Map.of(), new byte[0]),
+                        Optional.of(new AnswerStream(sent, answer)));
+            }
+            try (answer) {
+                return new Download(read(host, sent, answer, MAX_SHORT_ANSWER_BYTES), Optional.empty());
+            }
+        });
+    }
+
+    private CloudReply exchange(CloudRequest request, HttpEntity body, int maxBytes, Duration limit) {
+        String host = request.url().getHost();
+        HttpUriRequestBase sent = prepare(request);
+        sent.setEntity(body);
+        return withDeadline(host, sent, limit,
+                () -> client.execute(sent, answer -> read(host, sent, answer, maxBytes)));
+    }
+
+    private HttpUriRequestBase prepare(CloudRequest request) {
+        requireTls(request.url());
         HttpUriRequestBase sent = new HttpUriRequestBase(request.method(), request.url());
         request.headers().forEach(sent::setHeader);
-        if (request.body().length > 0) {
-            sent.setEntity(new ByteArrayEntity(request.body(), null));
-        }
-        Future<?> deadline = timer.schedule(sent::cancel, timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return sent;
+    }
+
+    private <T> T withDeadline(String host, HttpUriRequestBase sent, Duration limit, Callable<T> call) {
+        Future<?> deadline = timer.schedule(sent::cancel, limit.toMillis(), TimeUnit.MILLISECONDS);
         try {
-            return client.execute(sent, answer -> read(host, sent, answer, maxBytes));
+            return call.call();
         } catch (ProblemException e) {
             throw e;
-        } catch (IOException | RuntimeException e) {  // the library throws unchecked for some malformed answers
+        } catch (Exception e) {  // the library throws unchecked for some malformed answers
             throw STORE_UNAVAILABLE.because(host + (sent.isCancelled() ? " does not answer in time" : describe(e)), e);
         } finally {
             deadline.cancel(false);
+        }
+    }
+
+    /** The JDK's own copy has a small buffer, and so needs eight times as many system calls. */
+    private static void copy(InputStream in, OutputStream out) throws IOException {
+        byte[] buffer = new byte[Chunk.MAX_BYTES];
+        for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+            out.write(buffer, 0, count);
         }
     }
 

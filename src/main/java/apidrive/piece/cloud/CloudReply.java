@@ -22,6 +22,11 @@ public record CloudReply(String host, int status, Map<String, String> headers, b
         return Optional.ofNullable(headers.get(LowerCase.of(name)));
     }
 
+    /** Whether the same request may succeed soon. */
+    boolean isTemporary() {
+        return status >= HttpStatus.SC_SERVER_ERROR || status == HttpStatus.SC_TOO_MANY_REQUESTS;
+    }
+
     /** Returns the body of a download. Throws STORE_UNAVAILABLE for an error, and for a web page. */
     byte[] piece() {
         if (status != HttpStatus.SC_OK || header("Content-Type").orElse("").startsWith("text/html")) {

@@ -11,22 +11,29 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.config.CloudConfig;
+import apidrive.common.gate.GateLimits;
 import apidrive.directory.features.store.StoreAddress;
 import apidrive.directory.features.store.StoreKind;
 import apidrive.directory.features.store.StoreSecrets;
 import apidrive.piece.ByteStore;
 import apidrive.piece.StoreConnector;
+import apidrive.piece.large.LargeStore;
+import com.google.common.base.Suppliers;
 
 /** Opens and checks the stores of all kinds of clouds, and gets grants from providers. Thread-safe. */
 public final class Clouds implements StoreConnector, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);  // enough for a piece at 35 KB/s
+    private static final Duration OBJECT_STORE_TIMEOUT = Duration.ofSeconds(15);  // clients are waiting
+    private static final int OBJECT_STORE_CONNECTIONS = 2 * GateLimits.MAX_TRANSFERS;  // each download keeps one
     private static final int MAX_CHECKS = 8;  // each blocks a thread of the web server
 
     private final CloudHttp http;
+    /** Only an administrator names the object store, and it is usually in the company's own network. */
+    private final CloudHttp objectStoreHttp =
+            new CloudHttp(true, InetAddress::getAllByName, OBJECT_STORE_TIMEOUT, OBJECT_STORE_CONNECTIONS);
     private final Providers providers;
     private final StoreSecrets secrets;
     private final Bulkhead checks = new Bulkhead(MAX_CHECKS, "too many clouds are being checked");
@@ -46,18 +53,23 @@ public final class Clouds implements StoreConnector, AutoCloseable {
         return open(address, secrets);
     }
 
+    /** Opens the object store of the drive, without contacting it. */
+    public LargeStore openLarge(StoreAddress address) {
+        return openLarge(address, secrets);
+    }
+
     /**
      * Writes, reads and deletes a test piece in a new store. Throws STORE_CHECK_FAILED and BUSY.
      *
      * @param caller the name of the account or token that asks; each may run one check at a time
      */
     public void checkNew(String caller, StoreAddress address, Map<String, String> credentials) {
-        checkFor(caller, open(address, new UnsavedSecrets(credentials)), CredentialCheck::checkNew);
+        checkFor(caller, new CredentialCheck(open(address, new UnsavedSecrets(credentials)))::checkNew);
     }
 
     /** Writes, reads and deletes a test piece in the new store of a grant. Throws STORE_CHECK_FAILED and BUSY. */
     public void checkNew(Grant grant) {
-        check(signIns, open(grant.address(), grant.tokens()), CredentialCheck::checkNew);
+        check(signIns, new CredentialCheck(open(grant.address(), grant.tokens()))::checkNew);
     }
 
     /**
@@ -67,7 +79,14 @@ public final class Clouds implements StoreConnector, AutoCloseable {
      * @param caller the name of the account or token that asks; each may run one check at a time
      */
     public void checkAgain(String caller, StoreAddress address, Map<String, String> credentials, List<UUID> pieces) {
-        checkFor(caller, open(address, new UnsavedSecrets(credentials)), store -> store.checkAgain(pieces));
+        checkFor(caller, () -> new CredentialCheck(open(address, new UnsavedSecrets(credentials))).checkAgain(pieces));
+    }
+
+    /** Checks the object store of the drive, new or not. Has the parameters and errors of {@link #checkAgain}. */
+    public void checkObjectStore(String caller, StoreAddress address, Map<String, String> credentials,
+            List<UUID> pieces) {
+        checkFor(caller,
+                () -> CredentialCheck.checkObjectStore(openLarge(address, new UnsavedSecrets(credentials)), pieces));
     }
 
     /** The providers that this node has a client id for. */
@@ -100,28 +119,34 @@ public final class Clouds implements StoreConnector, AutoCloseable {
     @Override
     public void close() {
         http.close();
+        objectStoreHttp.close();
     }
 
-    private void checkFor(String caller, ByteStore store, Consumer<CredentialCheck> steps) {
+    private void checkFor(String caller, Runnable steps) {
         if (!checkingCallers.add(caller)) {
             throw BUSY.because("another cloud of yours is being checked", TIMEOUT);
         }
         try {
-            check(checks, store, steps);
+            check(checks, steps);
         } finally {
             checkingCallers.remove(caller);
         }
     }
 
-    private static void check(Bulkhead limit, ByteStore store, Consumer<CredentialCheck> steps) {
+    private static void check(Bulkhead limit, Runnable steps) {
         Bulkhead.Permit permit = limit.acquire();
         try (permit) {
-            steps.accept(new CredentialCheck(store));
+            steps.run();
         }
+    }
+
+    private S3LargeStore openLarge(StoreAddress address, StoreSecrets source) {
+        return new S3LargeStore(objectStoreHttp, address, Suppliers.memoize(() -> source.read(address.id())));
     }
 
     private ByteStore open(StoreAddress address, StoreSecrets source) {
         return switch (address.kind()) {
+            case OBJECT_STORE -> openLarge(address, source);
             case S3 -> new S3Store(http, address, () -> source.read(address.id()));
             case WEBDAV -> new WebDavStore(http, address, () -> source.read(address.id()));
             default -> providers.open(address, source);

@@ -4,13 +4,18 @@ import static apidrive.common.problem.Problem.STORE_CHECK_FAILED;
 import static apidrive.common.problem.Problem.STORE_FULL;
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.piece.ByteStore;
+import apidrive.piece.large.LargeStore;
+import com.google.common.io.Closeables;
 
 /** Tries a store before it gets any data. Methods throw STORE_CHECK_FAILED with the step that failed, and why. */
 record CredentialCheck(ByteStore store) {
@@ -19,8 +24,7 @@ record CredentialCheck(ByteStore store) {
     /** Writes, reads and deletes a test piece. */
     void checkNew() {
         UUID key = UUID.randomUUID();
-        byte[] data = new byte[TEST_BYTES];
-        ThreadLocalRandom.current().nextBytes(data);
+        byte[] data = testBytes();
         step("the store cannot be opened", store::usage);
         step("a test piece cannot be written", () -> store.put(key, data));
         try {
@@ -48,6 +52,41 @@ record CredentialCheck(ByteStore store) {
                 throw e;
             }
         }
+    }
+
+    /**
+     * Tries all calls that the object store of the drive gets. It must have one of {@code pieces}, unless there are
+     * none: otherwise it is probably another bucket.
+     */
+    static void checkObjectStore(S3LargeStore store, List<UUID> pieces) {
+        new CredentialCheck(store).checkNew();
+        UUID key = UUID.randomUUID();
+        byte[] data = testBytes();
+        try {
+            step("a test piece cannot be written in parts", () -> {
+                String upload = store.beginUpload(key);
+                LargeStore.Body part = new LargeStore.Body(data.length, () -> new ByteArrayInputStream(data));
+                store.completeUpload(key, upload, List.of(store.putPart(key, upload, 1, part)));
+            });
+            step("a range cannot be read", () -> require(has(store, key), "the store does not return it"));
+        } finally {
+            step("a test piece cannot be deleted", () -> store.delete(key));
+        }
+        step("the existing files cannot be read", () -> require(
+                pieces.isEmpty() || pieces.stream().anyMatch(piece -> has(store, piece)),
+                "they are not in this bucket; copy them there first"));
+    }
+
+    private static boolean has(LargeStore store, UUID key) {
+        Optional<InputStream> firstByte = store.read(key, 0, 1);
+        firstByte.ifPresent(Closeables::closeQuietly);
+        return firstByte.isPresent();
+    }
+
+    private static byte[] testBytes() {
+        byte[] data = new byte[TEST_BYTES];
+        ThreadLocalRandom.current().nextBytes(data);
+        return data;
     }
 
     private static void step(String failure, Runnable action) {

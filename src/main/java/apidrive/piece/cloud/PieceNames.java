@@ -32,10 +32,12 @@ final class PieceNames {
 
     /** Reads a listing with {@link #readPages}, and passes the names that are keys to {@code keys}. */
     static void list(Function<Optional<String>, Page> read, Consumer<List<UUID>> keys) {
-        readPages(read, names -> {
-            List<UUID> found = names.stream().filter(KEY.asMatchPredicate()).distinct().map(UUID::fromString).toList();
-            Lists.partition(found, PAGE_SIZE).forEach(keys);
-        });
+        readPages(read, names -> Lists.partition(keys(names), PAGE_SIZE).forEach(keys));
+    }
+
+    /** Returns the names that are keys, in the same order. */
+    static List<UUID> keys(List<String> names) {
+        return names.stream().filter(KEY.asMatchPredicate()).distinct().map(UUID::fromString).toList();
     }
 
     /**

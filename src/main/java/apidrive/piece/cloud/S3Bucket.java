@@ -1,7 +1,6 @@
 package apidrive.piece.cloud;
 
 import static apidrive.piece.cloud.CloudHttp.MAX_ANSWER_BYTES;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.hc.core5.http.HttpStatus.SC_FORBIDDEN;
 import static org.apache.hc.core5.http.HttpStatus.SC_NOT_FOUND;
 import static org.apache.hc.core5.http.HttpStatus.SC_NO_CONTENT;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,6 @@ import java.util.function.BiConsumer;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Digest;
-import com.google.common.xml.XmlEscapers;
 
 /**
  * Objects of any size in an S3 bucket. Keys must need no percent-encoding. Methods throw STORE_UNAVAILABLE and
@@ -68,15 +67,14 @@ public final class S3Bucket {
     /** Uploads a file; a large one in parts. */
     public void put(String key, Path file) throws IOException {
         if (Files.size(file) <= PART_BYTES) {
-            header(send("PUT", key, Files.readAllBytes(file)), "ETag");
+            header(put(key, Files.readAllBytes(file)), "ETag");
             return;
         }
-        String upload = key + "?uploadId=" + CloudRequest.encode(
-                element(send("POST", key + "?uploads", new byte[0]), "InitiateMultipartUploadResult", "UploadId"));
+        String upload = client.beginUpload(key);
         try {
-            element(send("POST", upload, putParts(upload, file)), "CompleteMultipartUploadResult", "ETag");
+            client.completeUpload(key, upload, putParts(S3Client.uploadPath(key, upload), file));
         } catch (IOException | ProblemException e) {
-            client.send(client.request("DELETE", upload), MAX_ANSWER_BYTES);
+            client.send(client.request("DELETE", S3Client.uploadPath(key, upload)), MAX_ANSWER_BYTES);
             throw e;
         }
     }
@@ -90,32 +88,26 @@ public final class S3Bucket {
         return reply.status() != SC_FORBIDDEN;
     }
 
-    /** Returns the body of the request that completes the upload. */
-    private byte[] putParts(String upload, Path file) throws IOException {
+    /** Returns the tags of the parts. */
+    private List<String> putParts(String uploadPath, Path file) throws IOException {
         long size = Files.size(file);
         int partBytes = (int) Math.max(PART_BYTES, size / MAX_PARTS + 1);
-        StringBuilder xml = new StringBuilder("<CompleteMultipartUpload>");
+        List<String> tags = new ArrayList<>();
         try (InputStream in = Files.newInputStream(file)) {
             for (long part = 1; (part - 1) * partBytes < size; part++) {
-                String tag = header(send("PUT", upload + "&partNumber=" + part, in.readNBytes(partBytes)), "ETag");
-                xml.append("<Part><PartNumber>" + part + "</PartNumber><ETag>"
-                        + XmlEscapers.xmlContentEscaper().escape(tag) + "</ETag></Part>");
+                tags.add(header(put(uploadPath + "&partNumber=" + part, in.readNBytes(partBytes)), "ETag"));
             }
         }
-        return xml.append("</CompleteMultipartUpload>").toString().getBytes(UTF_8);
+        return tags;
     }
 
     /** A bucket with object lock refuses a body without Content-MD5. */
-    private CloudReply send(String method, String path, byte[] body) {
-        return client.send(client.request(method, path).withBody(CloudRequest.BYTES_TYPE, body).with("Content-MD5",
+    private CloudReply put(String path, byte[] body) {
+        return client.send(client.request("PUT", path).withBody(CloudRequest.BYTES_TYPE, body).with("Content-MD5",
                 Base64.getEncoder().encodeToString(Digest.begin("MD5").digest(body))), MAX_ANSWER_BYTES);
     }
 
     private static String header(CloudReply reply, String name) {
         return reply.header(name).filter(any -> reply.status() == SC_OK).orElseThrow(() -> S3Client.failure(reply));
-    }
-
-    private static String element(CloudReply reply, String root, String name) {
-        return Xml.parse(reply.body(), root).flatMap(xml -> xml.text(name)).orElseThrow(() -> S3Client.failure(reply));
     }
 }

@@ -1,15 +1,27 @@
 package apidrive.piece.cloud;
 
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
+import static apidrive.piece.cloud.CloudHttp.MAX_ANSWER_BYTES;
+import static apidrive.piece.cloud.CloudHttp.MAX_SHORT_ANSWER_BYTES;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.hc.core5.http.HttpStatus.SC_NOT_FOUND;
+import static org.apache.hc.core5.http.HttpStatus.SC_NO_CONTENT;
 import static org.apache.hc.core5.http.HttpStatus.SC_OK;
 
+import java.io.InputStream;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
+import apidrive.common.job.Threads;
 import apidrive.common.problem.ProblemException;
+import apidrive.piece.large.LargeStore;
+import com.google.common.xml.XmlEscapers;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
@@ -26,6 +38,8 @@ final class S3Client {
 
     private static final AwsV4HttpSigner SIGNER = AwsV4HttpSigner.create();
     private static final int MAX_ERROR_BYTES = 64 << 10;  // parsed, it can take 20 times as much
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
+    private static final Duration RETRY_PERIOD = Duration.ofSeconds(3);  // after that, the drive's client tries again
     private static final Set<String> FULL =
             Set.of("QuotaExceeded", "XMinioStorageFull", "XMinioAdminBucketQuotaExceeded");
     private static final Map<String, String> ERRORS = Map.of(
@@ -69,20 +83,103 @@ final class S3Client {
         return page.text("IsTruncated").filter("true"::equals).flatMap(any -> page.text("NextContinuationToken"));
     }
 
+    /** Returns the page of the keys with this prefix that follows the key {@code after}. */
+    Xml listAfter(String prefix, String after) {
+        return answer(send(request("GET", "?list-type=2&max-keys=" + PieceNames.PAGE_SIZE + "&prefix="
+                + CloudRequest.encode(prefix) + "&start-after=" + CloudRequest.encode(after)), MAX_ANSWER_BYTES),
+                "ListBucketResult");
+    }
+
+    /** Stores an object or a part, and returns its ETag. S3 asks clients to repeat a request that fails. */
+    String put(String path, LargeStore.Body body) {
+        CloudRequest signed = sign(request("PUT", path).with("Content-Type", CloudRequest.BYTES_TYPE),
+                body.bytes()::get);
+        long start = System.nanoTime();
+        for (Duration pause = FIRST_PAUSE; ; pause = pause.multipliedBy(2)) {
+            CloudReply reply = null;
+            try {
+                reply = http.upload(signed, body);
+                return tag(reply);
+            } catch (ProblemException e) {
+                boolean isRefused = e.problem() != STORE_UNAVAILABLE || reply != null && !reply.isTemporary();
+                if (isRefused || System.nanoTime() - start > RETRY_PERIOD.toNanos() || !Threads.sleep(pause)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Begins a multipart upload, and returns its id. */
+    String beginUpload(String key) {
+        CloudReply reply = send(request("POST", key + "?uploads"), MAX_SHORT_ANSWER_BYTES);
+        return answer(reply, "InitiateMultipartUploadResult").text("UploadId").orElseThrow(() -> failure(reply));
+    }
+
+    /** Joins the parts with these ETags, which are numbered from 1. An error may come with the status 200. */
+    void completeUpload(String key, String upload, List<String> tags) {
+        StringBuilder xml = new StringBuilder("<CompleteMultipartUpload>");
+        for (int i = 0; i < tags.size(); i++) {
+            xml.append("<Part><PartNumber>" + (i + 1) + "</PartNumber><ETag>"
+                    + XmlEscapers.xmlContentEscaper().escape(tags.get(i)) + "</ETag></Part>");
+        }
+        byte[] body = xml.append("</CompleteMultipartUpload>").toString().getBytes(UTF_8);
+        answer(send(request("POST", uploadPath(key, upload)).withBody("application/xml", body),
+                MAX_SHORT_ANSWER_BYTES), "CompleteMultipartUploadResult");
+    }
+
+    /** Returns the ids of the unfinished multipart uploads of a key. */
+    List<String> unfinishedUploads(String key) {
+        Xml page = answer(send(request("GET", "?uploads&prefix=" + CloudRequest.encode(key)), MAX_ANSWER_BYTES),
+                "ListMultipartUploadsResult");
+        List<String> keys = page.texts("Key");
+        List<String> ids = page.texts("UploadId");
+        return IntStream.range(0, Math.min(keys.size(), ids.size())).filter(i -> keys.get(i).equals(key))
+                .mapToObj(ids::get).toList();
+    }
+
+    /** Deletes the parts of an upload. An unknown upload is not an error. */
+    void abortUpload(String key, String upload) {
+        CloudReply reply = send(request("DELETE", uploadPath(key, upload)), MAX_SHORT_ANSWER_BYTES);
+        if (reply.status() != SC_NO_CONTENT && !errorCode(reply).equals("NoSuchUpload")) {
+            throw failure(reply);
+        }
+    }
+
+    static String uploadPath(String key, String upload) {
+        return key + "?uploadId=" + CloudRequest.encode(upload);
+    }
+
+    CloudHttp.Download download(CloudRequest request) {
+        return http.download(sign(request, InputStream::nullInputStream));
+    }
+
     CloudReply send(CloudRequest request, int maxBytes) {
+        return http.send(sign(request, ContentStreamProvider.fromByteArrayUnsafe(request.body())), maxBytes);
+    }
+
+    /** The signature covers the SHA-256 of the body, so the server refuses bytes that have changed on their way. */
+    private CloudRequest sign(CloudRequest request, ContentStreamProvider body) {
         Map<String, String> key = secrets.get();
         SdkHttpRequest signed = SIGNER.sign(signing -> signing
                 .identity(AwsCredentialsIdentity.create(key.get(ACCESS_KEY), key.get(SECRET_KEY)))
                 .request(SdkHttpRequest.builder().method(SdkHttpMethod.fromValue(request.method())).uri(request.url())
                         .build())
-                .payload(ContentStreamProvider.fromByteArrayUnsafe(request.body()))
+                .payload(body)
                 .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
                 .putProperty(AwsV4HttpSigner.REGION_NAME, region)
                 .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
                 .putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false)).request();
         Map<String, String> headers = new HashMap<>(request.headers());
         signed.forEachHeader((name, values) -> headers.put(name, values.get(0)));
-        return http.send(new CloudRequest(request.method(), request.url(), headers, request.body()), maxBytes);
+        return new CloudRequest(request.method(), request.url(), headers, request.body());
+    }
+
+    private static Xml answer(CloudReply reply, String root) {
+        return Xml.parse(reply.body(), root).filter(any -> reply.status() == SC_OK).orElseThrow(() -> failure(reply));
+    }
+
+    private static String tag(CloudReply reply) {
+        return reply.header("ETag").filter(any -> reply.status() == SC_OK).orElseThrow(() -> failure(reply));
     }
 
     static boolean isMissing(CloudReply reply) {

@@ -17,9 +17,9 @@ import apidrive.directory.features.store.StoreUsage;
 import apidrive.piece.ByteStore;
 
 /** Stores each piece as the object {@code apidrive-STORE/KEY} of an S3 bucket. */
-final class S3Store implements ByteStore {
-    private final S3Client client;
-    private final String prefix;
+class S3Store implements ByteStore {
+    final S3Client client;
+    final String prefix;
 
     S3Store(CloudHttp http, StoreAddress address, Supplier<Map<String, String>> secrets) {
         this.client = new S3Client(http, address.settings(), secrets);
@@ -68,11 +68,15 @@ final class S3Store implements ByteStore {
         return new StoreUsage(Optional.empty(), 0);
     }
 
+    /** Returns the names in a page of a listing, without the store's folder. */
+    List<String> names(Xml page) {
+        return page.texts("Key").stream().filter(name -> name.startsWith(prefix))
+                .map(name -> name.substring(prefix.length())).toList();
+    }
+
     private PieceNames.Page page(Optional<String> cursor, int size, int maxBytes) {
         Xml result = client.list(prefix, cursor, size, maxBytes);
-        List<String> names = result.texts("Key").stream().filter(name -> name.startsWith(prefix))
-                .map(name -> name.substring(prefix.length())).toList();
-        return new PieceNames.Page(names, S3Client.next(result));
+        return new PieceNames.Page(names(result), S3Client.next(result));
     }
 
     private CloudRequest object(String method, UUID key) {

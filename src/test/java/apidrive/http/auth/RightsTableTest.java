@@ -156,6 +156,8 @@ class RightsTableTest {
             session | POST account/devices, POST account/devices/check, POST account/devices/code
             session | POST account/devices/{id}/wipe, POST account/recent-sign-in, GET account/recent-sign-in
             admin   | GET storage/shared, DELETE storage/shared/{id}, POST storage/shared/{id}/verify
+            admin   | GET storage/object-store, PUT storage/object-store, DELETE storage/object-store
+            admin   | POST storage/object-store/test
             session | POST sign-on/program/check, POST sign-on/program/allow
             session | GET review, POST review/remove, POST shares/hand-over
             session | GET account/second-factor, POST account/second-factor, PUT account/second-factor

@@ -34,6 +34,12 @@ public final class TestBucket implements AutoCloseable {
         return UUID.fromString(store.text("Id").orElseThrow());
     }
 
+    /** Makes the bucket the object store of the drive that {@code node} belongs to. */
+    public void useAsObjectStore(TestNode node) {
+        administrator(node).ok("PUT", "/api/drive/storage/object-store", "Url", url(), "Bucket", name,
+                "AccessKey", s3.key().accessKeyId(), "SecretKey", s3.key().secretAccessKey());
+    }
+
     /** Returns the members of a request that adds this bucket. {@code others} add or replace members. */
     public Object[] request(Object... others) {
         return Stream.concat(Stream.of("Kind", "s3", "Url", url(), "Bucket", name, "AccessKey", s3.key().accessKeyId(),

@@ -15,12 +15,17 @@ public record Layout(Location location, int data, int parity) {
     /** Erasure coding with 4 + 2 pieces survives as many losses as three copies, in half the space. */
     public static final int DEFAULT_DATA = 4;
     public static final int DEFAULT_PARITY = 2;
+    /** One copy in the object store of the drive, which protects it by its own means. */
+    public static final Layout OBJECT_STORE = new Layout(Location.OBJECT_STORE, 1, 0);
 
     /** Throws MALFORMED for numbers out of range. */
     public Layout {
         if (data < 1 || data > MAX_DATA || parity < 0 || parity > MAX_PARITY) {
             throw MALFORMED.because("a layout has 1 to " + MAX_DATA + " data pieces and 0 to " + MAX_PARITY
                     + " parity pieces");
+        }
+        if (location == Location.OBJECT_STORE && data + parity > 1) {
+            throw MALFORMED.because("the object store gets one copy of each file");
         }
     }
 
@@ -39,6 +44,11 @@ public record Layout(Location location, int data, int parity) {
      */
     public int requiredPieces(int stores) {
         return isCopiesOnServers() ? Math.max(1, Math.min(pieces(), stores)) : pieces();
+    }
+
+    /** Whether the pieces are large ones, in the object store of the drive. */
+    public boolean isInObjectStore() {
+        return location == Location.OBJECT_STORE;
     }
 
     /** Whether this is plain copies on servers, which is also what chunks are. */

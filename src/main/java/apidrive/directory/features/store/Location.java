@@ -11,14 +11,17 @@ public enum Location {
     MEMBERS,
     CLOUDS,
     /** Members and clouds. */
-    EXTERNAL;
+    EXTERNAL,
+    /** The object store of the drive. */
+    OBJECT_STORE;
 
     public boolean includes(StoreKind kind) {
         return switch (this) {
             case SERVERS -> kind == StoreKind.SERVER;
             case MEMBERS -> kind == StoreKind.MEMBER;
             case CLOUDS -> kind.isCloud();
-            case EXTERNAL -> kind != StoreKind.SERVER;
+            case EXTERNAL -> kind == StoreKind.MEMBER || kind.isCloud();
+            case OBJECT_STORE -> kind == StoreKind.OBJECT_STORE;
         };
     }
 
@@ -29,6 +32,7 @@ public enum Location {
             case MEMBERS -> "desktop members";
             case CLOUDS -> "cloud stores";
             case EXTERNAL -> "desktop members or cloud stores";
+            case OBJECT_STORE -> "object stores";
         };
     }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.cluster.release.DeletionPause;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 
@@ -23,6 +24,8 @@ import apidrive.common.sql.Sql;
 public final class PieceDeletions {
     /** A key is unknown after a restore from a backup. Until it is deleted, a newer backup can still be restored. */
     public static final Duration UNKNOWN_KEY_RETENTION = Duration.ofDays(30);
+    /** A written piece is deleted again unless the directory records it within this time. */
+    public static final Duration RECORD_WITHIN = Duration.ofHours(1);
     /** After this time, a deletion that has begun but not succeeded is tried again. */
     private static final Duration RETRY = Duration.ofMinutes(1);
     /** Each write that a store refuses adds a key, so a broken store would otherwise add rows without end. */
@@ -32,6 +35,9 @@ public final class PieceDeletions {
     private static final String SCHEDULE = """
             INSERT INTO directory.piece_deletion (store, key, due_at) VALUES (?, ?, ?)
                 ON CONFLICT (store, key) DO UPDATE SET due_at = excluded.due_at""";
+    /** Never adds a row: the key of a missing one is deleted, and no piece may get it. */
+    private static final String RENEW =
+            "UPDATE directory.piece_deletion SET due_at = ? WHERE store = ? AND key = ANY (?) AND NOT is_started";
     private static final String CANCEL =
             "DELETE FROM directory.piece_deletion WHERE store = ? AND key = ? AND NOT is_started";
     private static final String ADD_UNKNOWN = """
@@ -72,15 +78,18 @@ public final class PieceDeletions {
                AND EXISTS (SELECT FROM directory.piece
                             WHERE piece.store = deletion.store AND piece.key = deletion.key)""";
     private static final String FINISH = "DELETE FROM directory.piece_deletion WHERE store = ? AND key = ?";
-    /** While a removed store has pieces of an object, an earlier set may be its only copy outside that store. */
+    /**
+     * While a removed store has pieces of an object, an earlier set may be its only copy outside that store. During a
+     * pause, a long backup may still need the rows.
+     */
     private static final String NEXT_RETIRED = """
             SELECT %s FROM directory.piece_set AS retired WHERE state = 'retired'
-               AND due_at <= (SELECT directory.guarded(?))
+               AND due_at <= (SELECT directory.guarded(?)) AND %s
                AND NOT EXISTS (SELECT FROM directory.piece_set AS later
                                 WHERE (later.space, later.pin) = (retired.space, retired.pin)
                                   AND later.state = 'active' AND %s)
              ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED"""
-            .formatted(PieceSet.COLUMNS, PieceSet.isInRemovedStore("later"));
+            .formatted(PieceSet.COLUMNS, DeletionPause.IS_OVER, PieceSet.isInRemovedStore("later"));
     private static final String DELETE_PIECES = """
             WITH deleted AS (
                 DELETE FROM directory.piece
@@ -111,6 +120,14 @@ public final class PieceDeletions {
         database.run(connection -> {
             schedule(connection, places, at);
         });
+    }
+
+    /** Postpones the deletion of keys that are still being written. Throws STORE_UNAVAILABLE if one has begun. */
+    public void renew(UUID store, List<UUID> keys, Instant at) {
+        if (database.inTransactionByIndex(connection -> Sql.run(connection, RENEW, at, store,
+                connection.createArrayOf("uuid", keys.toArray()))) < keys.size()) {
+            throw tookTooLong();
+        }
     }
 
     /** Schedules the deletion of those listed keys that no piece refers to; returns the number of the others. */
@@ -187,8 +204,12 @@ public final class PieceDeletions {
     /** Lets the transaction give a key to a piece. Throws STORE_UNAVAILABLE if the key's deletion has begun. */
     static void cancel(Connection connection, Piece.Place place) throws SQLException {
         if (Sql.run(connection, CANCEL, place.store().id(), place.key()) == 0) {
-            throw STORE_UNAVAILABLE.because("writing a piece took too long");
+            throw tookTooLong();
         }
+    }
+
+    private static ProblemException tookTooLong() {
+        return STORE_UNAVAILABLE.because("writing a piece took too long");
     }
 
     private static UUID id(ResultSet row) throws SQLException {

@@ -11,7 +11,7 @@ public record PieceSet(int space, UUID id, Layout layout) {
 
     /** The number of bytes of the content in each stripe but the last. */
     public int stripeBytes() {
-        return layout.data() * Piece.MAX_BYTES;
+        return layout.isInObjectStore() ? Piece.MAX_LARGE_BYTES : layout.data() * Piece.MAX_BYTES;
     }
 
     /** Returns the number of stripes for {@code size} bytes. */

@@ -86,21 +86,32 @@ public final class PieceSets {
             sets AS (
                 INSERT INTO directory.piece_set (space, piece_set, content, pin, root, size, location, data_pieces,
                                                  parity_pieces, is_fixed, is_moved_in, state, plain_size)
-                SELECT target, copy, content, pin, root, size, location, data_pieces, parity_pieces, false, true,
-                       state, plain_size
+                SELECT target, copy, content, pin, root, size, location, data_pieces, parity_pieces, false,
+                       location <> 'object_store', state, plain_size
                   FROM given, locked WHERE release_at IS NULL)
             INSERT INTO directory.piece (space, piece_set, stripe, number, size, sha256, store, key, is_damaged,
-                                        verified_at)
+                                        verified_at, block_hashes)
             SELECT target, copy, found.* FROM given, locked, LATERAL (
-                   SELECT stripe, number, size, sha256, store, key, is_damaged, verified_at FROM directory.piece
-                    WHERE space = source AND piece_set = locked.piece_set FOR SHARE) AS found
+                   SELECT stripe, number, size, sha256, store, key, is_damaged, verified_at, block_hashes
+                     FROM directory.piece WHERE space = source AND piece_set = locked.piece_set FOR SHARE) AS found
              WHERE release_at IS NULL""";
     private static final String ACTIVE = """
             SELECT %s, size FROM directory.piece_set
-             WHERE content = ? AND root = ? AND state = 'active' AND release_at IS NULL AND space =
+             WHERE state = 'active' AND release_at IS NULL AND root = ? AND
             """.formatted(PieceSet.COLUMNS);
+    private static final String ACTIVE_OF_CONTENT = ACTIVE + "content = ? AND space = " + SPACE_BY_NAME;
+    private static final String ACTIVE_OF_PIN = ACTIVE + "pin = ? AND space = ?";
+    private static final String RETIRE_PARTS = RETIRE + "space = ? AND pin = ANY (?) AND state = 'active'";
+    private static final String JOIN_PARTS =
+            "UPDATE directory.piece_set SET content = ? WHERE space = ? AND pin = ANY (?) AND state = 'active'";
+    private static final String MOVE_PARTS = """
+            WITH sets AS (
+                UPDATE directory.piece_set SET space = ?
+                 WHERE space = ? AND pin = ANY (?) AND state = 'active' RETURNING space, piece_set)
+            UPDATE directory.piece SET space = sets.space FROM sets
+             WHERE piece.space = ? AND piece.piece_set = sets.piece_set""";
     private static final String COMPLETE = """
-            SELECT %s, size, root FROM directory.piece_set WHERE content = ? AND size IS NOT NULL
+            SELECT %s, size, root FROM directory.piece_set WHERE pin = ? AND size IS NOT NULL
                AND substr(root, 1, 4) = ? ORDER BY state = 'active' DESC, due_at DESC""".formatted(PieceSet.COLUMNS);
 
     /** A set that serves reads, and the number of its encrypted bytes. */
@@ -128,23 +139,22 @@ public final class PieceSets {
 
     /** Returns the set that serves the reads of this object of a content; empty if the object is in chunks. */
     public Optional<Active> active(String space, UUID content, Digest root) {
-        return database.first(ACTIVE + SPACE_BY_NAME, PieceSets::active, content, root.bytes(), space);
+        return database.first(ACTIVE_OF_CONTENT, PieceSets::active, root.bytes(), content, space);
     }
 
-    /** Returns the set that serves the reads of an object; empty if the object is in chunks. */
-    public Optional<Active> active(Movable object) {
-        return database.first(ACTIVE + "?", PieceSets::active, object.content(), object.root().bytes(),
-                object.space());
+    /** Returns the set that serves the reads of the object with a pin; empty if the object is in chunks. */
+    public Optional<Active> active(int space, UUID pin, Digest root) {
+        return database.first(ACTIVE_OF_PIN, PieceSets::active, root.bytes(), pin, space);
     }
 
-    /** Returns all sets of an object that were ever complete: the active one, then the retired ones. */
-    public List<Active> complete(UUID content, ChunkId root) {
+    /** Returns all sets of the object with a pin that were ever complete: the active one, then the retired ones. */
+    public List<Active> complete(UUID pin, ChunkId root) {
         List<Active> sets = new ArrayList<>();
         database.run(connection -> Sql.each(connection, COMPLETE, row -> {
             if (ChunkId.of(Digest.ofBytes(row.getBytes("root"))).equals(root)) {
                 sets.add(active(row));
             }
-        }, content, Arrays.copyOf(root.toRfc(), Integer.BYTES)));
+        }, pin, Arrays.copyOf(root.toRfc(), Integer.BYTES)));
         return sets;
     }
 
@@ -219,6 +229,21 @@ public final class PieceSets {
         Sql.run(connection, SHARE, from, to, contents);
     }
 
+    /** Gives the sets of the parts with these pins to the content that their upload has become. */
+    public static void joinParts(Connection connection, int space, Array pins, UUID content) throws SQLException {
+        Sql.run(connection, JOIN_PARTS, content, space, pins);
+    }
+
+    /** Retires the sets of deleted parts of an unfinished upload. Their pieces are deleted at {@code at}. */
+    public static void retireParts(Connection connection, int space, Array pins, Instant at) throws SQLException {
+        Sql.run(connection, RETIRE_PARTS, at, space, pins);
+    }
+
+    /** Moves the sets of the parts of an unfinished upload to another space. */
+    public static void moveParts(Connection connection, int from, int to, Array pins) throws SQLException {
+        Sql.run(connection, MOVE_PARTS, to, from, pins, from);
+    }
+
     /** Locks an unfinished set until the transaction ends; returns false if it is no longer unfinished. */
     static boolean extendClaim(Connection connection, PieceSet set, Instant now) throws SQLException {
         return Sql.run(connection, POSTPONE, now.plus(CLAIM), null, set.space(), set.id()) == 1;
@@ -237,8 +262,9 @@ public final class PieceSets {
     }
 
     private static boolean lockAllows(Connection connection, Movable object, PieceSet set) throws SQLException {
-        return !isLocked(connection, object) || Optional.of(set.layout()).equals(StoragePolicy.targetIfLocked(
-                Sql.first(connection, ACTIVE_LAYOUT, PieceSet::layout, object.space(), object.pin())));
+        return set.layout().isInObjectStore() || !isLocked(connection, object)
+                || Optional.of(set.layout()).equals(StoragePolicy.targetIfLocked(
+                        Sql.first(connection, ACTIVE_LAYOUT, PieceSet::layout, object.space(), object.pin())));
     }
 
     private static boolean isFixed(Connection connection, Movable object) throws SQLException {

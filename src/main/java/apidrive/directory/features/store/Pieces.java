@@ -1,7 +1,9 @@
 package apidrive.directory.features.store;
 
+import static apidrive.common.problem.Problem.OBJECT_DELETED;
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,7 +20,7 @@ import apidrive.common.wire.Digest;
 /** The rows of {@code piece}: where each piece is, and whether it is intact. Thread-safe. */
 public final class Pieces {
     private static final String SELECT = """
-            SELECT %s, number, size, sha256, key, is_damaged
+            SELECT %s, number, size, sha256, key, is_damaged, block_hashes
               FROM directory.piece LEFT JOIN directory.store USING (store)""".formatted(StoreRows.COLUMNS);
     private static final String STRIPE =
             SELECT + " WHERE piece.space = ? AND piece_set = ? AND stripe = ? ORDER BY number";
@@ -26,8 +28,8 @@ public final class Pieces {
             SELECT + " WHERE store = ? AND verified_at < ? ORDER BY verified_at LIMIT 1";
     private static final String INSERT = """
             INSERT INTO directory.piece (space, piece_set, stripe, number, size, sha256, store, key, is_damaged,
-                                        verified_at)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING""";
+                                        verified_at, block_hashes)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING""";
     private static final String REPLACE = """
             UPDATE directory.piece SET store = ?, key = ?, is_damaged = false, verified_at = ?
              WHERE space = ? AND piece_set = ? AND stripe = ? AND number = ?""";
@@ -61,6 +63,12 @@ public final class Pieces {
                                        AND verified_at > 'epoch' AND verified_at <= ? LIMIT ?)""";
     private static final String EXPIRE_ONE =
             "UPDATE directory.piece SET verified_at = 'epoch' WHERE store = ? AND key = ? AND verified_at > 'epoch'";
+    private static final String EXPIRE_CHANGED = """
+            UPDATE directory.piece SET verified_at = 'epoch'
+             WHERE store = ? AND key = ANY (ARRAY(
+                   SELECT key FROM directory.piece
+                    WHERE store = ? AND key > ? AND key <= ? AND verified_at > 'epoch' AND (key = ANY (?)) = is_damaged
+                    LIMIT ?))""";
     private static final int EXPIRE_BATCH = 10_000;  // rows per transaction
 
     /** Identifies a stripe. */
@@ -82,6 +90,12 @@ public final class Pieces {
                 : Optional.empty();
     }
 
+    /** Returns a stripe that is being read. Throws OBJECT_DELETED if it is gone. */
+    public Stripe require(PieceSet set, int number) {
+        return stripe(set, number).orElseThrow(
+                () -> OBJECT_DELETED.because("the file was deleted or moved to other stores while it was read"));
+    }
+
     /** Records a written stripe. Throws STORE_UNAVAILABLE if the set was given up, or another writer was faster. */
     public void add(Stripe stripe, Instant now) {
         PieceSet set = stripe.set();
@@ -89,19 +103,26 @@ public final class Pieces {
             if (!PieceSets.extendClaim(connection, set, now)) {
                 throw STORE_UNAVAILABLE.because("the file was deleted, or the storage policy has changed");
             }
-            for (Piece piece : stripe.pieces()) {
-                Optional<Piece.Place> place = piece.place();
-                if (Sql.run(connection, INSERT, set.space(), set.id(), stripe.number(), piece.number(), piece.size(),
-                        piece.sha256().bytes(), place.map(one -> one.store().id()).orElse(null),
-                        place.map(Piece.Place::key).orElse(null), piece.isDamaged(), now) == 0) {
-                    throw STORE_UNAVAILABLE.because("another server is moving this file");
-                }
-                if (place.isPresent()) {
-                    PieceDeletions.cancel(connection, place.get());
-                }
-            }
+            insert(connection, stripe, now);
             return null;
         });
+    }
+
+    /** Adds the rows of a written stripe, and cancels the deletion of its keys. Throws STORE_UNAVAILABLE. */
+    static void insert(Connection connection, Stripe stripe, Instant now) throws SQLException {
+        PieceSet set = stripe.set();
+        for (Piece piece : stripe.pieces()) {
+            Optional<Piece.Place> place = piece.place();
+            if (Sql.run(connection, INSERT, set.space(), set.id(), stripe.number(), piece.number(), piece.size(),
+                    piece.sha256().bytes(), place.map(one -> one.store().id()).orElse(null),
+                    place.map(Piece.Place::key).orElse(null), piece.isDamaged(), now,
+                    Digest.join(piece.blocks())) == 0) {
+                throw STORE_UNAVAILABLE.because("another server is moving this file");
+            }
+            if (place.isPresent()) {
+                PieceDeletions.cancel(connection, place.get());
+            }
+        }
     }
 
     /**
@@ -159,6 +180,18 @@ public final class Pieces {
         } while (changed >= EXPIRE_BATCH);  // two spaces may have one piece
     }
 
+    /**
+     * Compares the keys that a store has listed above {@code after}, up to {@code last}, with its pieces. Makes those
+     * due for verification that are missing, and the damaged ones that are there: an operator may have put them back.
+     */
+    public void compareListing(UUID store, UUID after, UUID last, List<UUID> listed) {
+        int changed;
+        do {
+            changed = database.inTransactionByIndex(connection -> Sql.run(connection, EXPIRE_CHANGED, store, store,
+                    after, last, connection.createArrayOf("uuid", listed.toArray()), EXPIRE_BATCH));
+        } while (changed >= EXPIRE_BATCH);
+    }
+
     /** Counts the undamaged pieces of a store that were last verified before this time. */
     public long countIntact(UUID store, Instant before) {
         return database.first(COUNT_INTACT, row -> row.getLong(1), store, before).orElseThrow();
@@ -188,6 +221,6 @@ public final class Pieces {
         Optional<Piece.Place> place = key == null || row.getObject("store") == null ? Optional.empty()
                 : Optional.of(new Piece.Place(StoreRows.store(row), key));
         return new Piece(row.getInt("number"), row.getInt("size"), Digest.ofBytes(row.getBytes("sha256")), place,
-                row.getBoolean("is_damaged"));
+                row.getBoolean("is_damaged"), Digest.split(row.getBytes("block_hashes")));
     }
 }

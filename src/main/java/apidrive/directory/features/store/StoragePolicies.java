@@ -30,9 +30,13 @@ public final class StoragePolicies {
              UNION
             SELECT space FROM directory.piece_set WHERE is_moved_in AND state = 'active'
              UNION
-            SELECT space FROM directory.entry
-             WHERE has_object_lock AND EXISTS (SELECT FROM directory.piece_set WHERE space = entry.space)
-            """;
+            SELECT space FROM (SELECT DISTINCT space FROM directory.entry WHERE has_object_lock) AS locking
+             WHERE EXISTS (SELECT FROM directory.details('space ' || space)
+                            WHERE category ~ '^(moved|fixed) ' AND category <> 'moved object_store 1 0')""";
+    private static final String FOLLOWS_DEFAULT = """
+            SELECT FROM directory.space
+             WHERE name = ? AND NOT EXISTS (SELECT FROM directory.storage_policy WHERE space = space.space)""";
+    private static final String UNSET = "DELETE FROM directory.storage_policy WHERE space = ?";
     private static final String SET = """
             INSERT INTO directory.storage_policy
                    (space, location, data_pieces, parity_pieces, min_bytes, min_age_seconds)
@@ -74,8 +78,8 @@ public final class StoragePolicies {
     }
 
     /**
-     * Sets the policy of a space; a job then moves its contents. Throws NOT_FOUND unless the caller manages the space,
-     * and TOO_FEW_STORES.
+     * Sets the policy of a space; a job then moves its contents. A space that chooses the object store follows the
+     * default of the drive from then on. Throws NOT_FOUND unless the caller manages the space, and TOO_FEW_STORES.
      */
     public void set(String space, StoragePolicy policy, Caller caller) {
         caller.requireSignIn();
@@ -83,9 +87,11 @@ public final class StoragePolicies {
         database.run(connection -> {
             int number = Roles.managedSpace(connection, space, caller);
             requireStores(connection, number, layout);
-            if (Sql.run(connection, SET, number, layout.location().text(), layout.data(), layout.parity(),
-                    policy.minBytes(), policy.minAge().toSeconds()) > 0) {
-                boolean isAsSafeAsDefault = layout.location() == Location.SERVERS
+            int changed = layout.isInObjectStore() ? Sql.run(connection, UNSET, number)
+                    : Sql.run(connection, SET, number, layout.location().text(), layout.data(), layout.parity(),
+                            policy.minBytes(), policy.minAge().toSeconds());
+            if (changed > 0) {
+                boolean isAsSafeAsDefault = layout.isInObjectStore() || layout.location() == Location.SERVERS
                         && layout.parity() >= StoragePolicy.DEFAULT.layout().parity();
                 Origins.replace(connection, Origins.Target.ofSpace(OriginKind.STORAGE_POLICY, number),
                         !isAsSafeAsDefault, caller.actor());
@@ -114,9 +120,19 @@ public final class StoragePolicies {
         return database.rows(SPACES, row -> row.getInt(1));
     }
 
-    /** Returns the policy of the space with this number. */
+    /** Returns the policy of the space with this number: its own, or else the default of the drive. */
     public StoragePolicy of(int space) {
-        return database.first(SELECT, StoragePolicies::read, space).orElse(StoragePolicy.DEFAULT);
+        return database.first(SELECT, StoragePolicies::read, space)
+                .or(() -> database.first(StoreRows.OBJECT_STORE_IN_USE, row -> StoragePolicy.OBJECT_STORE))
+                .orElse(StoragePolicy.DEFAULT);
+    }
+
+    /** Returns the object store if the policy of the private space with this name uses it. */
+    public Optional<Store> objectStoreOf(String space) {
+        return database.autocommit(connection -> {
+            Optional<Store> store = StoreRows.objectStore(connection).filter(Store::isUsable);
+            return store.isPresent() && Sql.exists(connection, FOLLOWS_DEFAULT, space) ? store : Optional.empty();
+        });
     }
 
     /**
@@ -149,17 +165,20 @@ public final class StoragePolicies {
                 Digest.ofBytes(row.getBytes("root")));
         Optional<Layout> current = row.getString("location") == null ? Optional.empty()
                 : Optional.of(PieceSet.layout(row));
+        long size = row.getLong("size");
         if (row.getBoolean("is_locked")) {
-            return new Candidate(object, StoragePolicy.targetIfLocked(current));
+            Optional<Layout> objectStore = policy.map(found -> found.layoutFor(size)).filter(Layout::isInObjectStore);
+            return new Candidate(object, objectStore.isEmpty() ? StoragePolicy.targetIfLocked(current)
+                    : objectStore.filter(target -> !objectStore.equals(current)));
         }
         if (row.getBoolean("is_fixed") || policy.isEmpty()) {
             return new Candidate(object, Optional.empty());
         }
         if (row.getBoolean("is_moved_in") && current.orElseThrow().location() != Location.SERVERS) {
             // The layout may be right, but the stores may belong to the other space.
-            return new Candidate(object, Optional.of(policy.get().layoutFor(row.getLong("size"))));
+            return new Candidate(object, Optional.of(policy.get().layoutFor(size)));
         }
-        return new Candidate(object, policy.get().target(row.getLong("size"),
+        return new Candidate(object, policy.get().target(size,
                 Duration.between(Instants.instant(row, "stored_at"), now), current));
     }
 

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Where a private space stores its contents. Every upload first goes to the chunks of the network; a job then moves
- * it.
+ * Where a private space stores its contents. Large uploads go to the object store while they arrive. For all other
+ * places, an upload first goes to the chunks of the network, and a job then moves it.
  *
  * @param minBytes smaller contents get copies that survive as many losses, because tiny pieces save nothing
  * @param minAge   younger contents stay in the chunks
@@ -15,6 +15,8 @@ public record StoragePolicy(Layout layout, long minBytes, Duration minAge) {
     public static final long DEFAULT_MIN_BYTES = 1 << 20;
     /** Three copies on servers. Contents that are chunks stay chunks. */
     public static final StoragePolicy DEFAULT = of(Layout.copies(Location.SERVERS, 3));
+    /** The default in a drive that has an object store: large contents are there, and small ones stay chunks. */
+    public static final StoragePolicy OBJECT_STORE = of(Layout.OBJECT_STORE);
 
     /**
      * Returns a policy with the default size and age. Erasure coding on servers waits a day, because chunks are faster
@@ -40,8 +42,8 @@ public record StoragePolicy(Layout layout, long minBytes, Duration minAge) {
     }
 
     /**
-     * Returns the layout that a content with a locked version should move to, whatever the policy is. Such a content
-     * only leaves pieces that a user can destroy, or that survive fewer losses than the default.
+     * Returns the layout that a content with a locked version should move to, unless it belongs in the object store.
+     * Such a content only leaves pieces that a user can destroy, or that survive fewer losses than the default.
      *
      * @param current empty while the content is in chunks
      */
@@ -52,6 +54,9 @@ public record StoragePolicy(Layout layout, long minBytes, Duration minAge) {
     }
 
     Layout layoutFor(long size) {
-        return size < minBytes ? new Layout(layout.location(), 1, layout.parity()) : layout;
+        if (size >= minBytes) {
+            return layout;
+        }
+        return layout.isInObjectStore() ? DEFAULT.layout() : new Layout(layout.location(), 1, layout.parity());
     }
 }

@@ -11,6 +11,8 @@ public enum StoreKind {
     SERVER,
     /** A desktop member: a computer that lends disk space. */
     MEMBER,
+    /** The S3 bucket that keeps the large private files of the whole drive. */
+    OBJECT_STORE,
     S3,
     WEBDAV,
     DROPBOX,
@@ -28,8 +30,8 @@ public enum StoreKind {
         return Arrays.stream(values()).filter(kind -> kind.text().equals(text)).findFirst();
     }
 
-    /** Whether it is a bucket, a WebDAV server or an account with a provider. */
+    /** Whether it is a bucket, a WebDAV server or an account with a provider that spaces may choose. */
     public boolean isCloud() {
-        return this != SERVER && this != MEMBER;
+        return this != SERVER && this != MEMBER && this != OBJECT_STORE;
     }
 }

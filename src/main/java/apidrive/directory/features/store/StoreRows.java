@@ -20,6 +20,10 @@ public final class StoreRows {
     static final String COLUMNS = """
             store, kind, settings::text, store.space, name, zone, is_draining, capacity, used, failing_since, error,
             recheck""";
+    /** Finds the object store of the drive, unless its files are moving back. */
+    static final String OBJECT_STORE_IN_USE =
+            "SELECT FROM directory.store WHERE kind = 'object_store' AND NOT is_draining";
+
     private static final String SELECT = "SELECT " + COLUMNS + " FROM directory.store";
 
     private StoreRows() {
@@ -27,6 +31,11 @@ public final class StoreRows {
 
     static Optional<Store> find(Connection connection, UUID id) throws SQLException {
         return Sql.first(connection, SELECT + " WHERE store = ?", StoreRows::store, id);
+    }
+
+    /** Returns the object store of the drive, also while it is being removed. */
+    static Optional<Store> objectStore(Connection connection) throws SQLException {
+        return Sql.first(connection, SELECT + " WHERE kind = 'object_store'", StoreRows::store);
     }
 
     /** Returns the stores of a space, or the shared ones; never servers. */

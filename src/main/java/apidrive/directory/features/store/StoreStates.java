@@ -48,6 +48,11 @@ public final class StoreStates {
         return database.autocommit(connection -> StoreRows.find(connection, id));
     }
 
+    /** Returns the object store of the drive, also while it is being removed. */
+    public Optional<Store> objectStore() {
+        return database.autocommit(StoreRows::objectStore);
+    }
+
     /** Returns the stores in this location that a space may use: its own and the shared ones, if usable. */
     public List<Store> usableBy(int space, Location location) {
         return database.autocommit(connection -> StoreRows.usableBy(connection, space, location));

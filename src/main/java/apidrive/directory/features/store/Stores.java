@@ -59,6 +59,9 @@ public final class Stores implements StoreSecrets {
     private static final String REPLACE_SECRETS = """
             UPDATE directory.store SET secrets = ?, failing_since = NULL, error = NULL
              WHERE store = ? AND space IS NOT DISTINCT FROM ?::integer RETURNING name""";
+    private static final String CHANGE_OBJECT_STORE = """
+            UPDATE directory.store SET settings = ?::jsonb, is_draining = false, recheck = 'due'
+             WHERE store = ? AND kind = 'object_store'""";
     private static final String SAMPLE =
             "SELECT DISTINCT key FROM directory.piece WHERE store = ? ORDER BY key LIMIT 5";
 
@@ -102,6 +105,23 @@ public final class Stores implements StoreSecrets {
     public void add(Optional<String> space, Draft draft, Caller caller) {
         database.run(connection -> {
             add(connection, space, draft, caller);
+        });
+    }
+
+    /**
+     * Adds the object store of the drive, or gives the one with this id a new address and new keys. If it was being
+     * removed, it is used again. Throws like {@link #add}.
+     */
+    public void saveObjectStore(Draft draft, Caller caller) {
+        StoreAddress address = draft.address();
+        database.run(connection -> {
+            ownerOfNew(connection, Optional.empty(), caller);
+            if (Sql.run(connection, CHANGE_OBJECT_STORE, Format.toJson(Document.of(address.settings())),
+                    address.id()) == 0) {
+                add(connection, Optional.empty(), draft, caller);
+            } else {
+                replaceSecrets(connection, Optional.empty(), address.id(), draft.secrets(), caller);
+            }
         });
     }
 

@@ -65,5 +65,10 @@ public final class ContentRows {
         if (rows < contents.size()) {
             throw FileRows.pinInUse();
         }
+        for (VersionDraft draft : drafts) {
+            if (draft.pieces().isPresent()) {
+                draft.pieces().get().commit(connection, space, draft.content(), Optional.of(draft.content()));
+            }
+        }
     }
 }

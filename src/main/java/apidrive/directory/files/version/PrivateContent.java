@@ -11,11 +11,19 @@ import apidrive.object.read.InlineBytes;
  * @param entityTag its ETag in S3, without quotes: the MD5 of the plain bytes in lower-case hexadecimal digits, or the
  *                  MD5 of its N parts' MD5s and {@code -N}
  * @param inline    the bytes of a content that is stored in its row; always empty in lists, which do not load them
+ * @param pieces    present only in the draft of an upload that went to the object store
  */
-public record PrivateContent(ContentEncoding encoding, String entityTag, Optional<InlineBytes> inline) {
+public record PrivateContent(ContentEncoding encoding, String entityTag, Optional<InlineBytes> inline,
+        Optional<UncommittedPieces> pieces) {
+
     /** A content that is stored as chunks. */
     public PrivateContent(ContentEncoding encoding, String entityTag) {
         this(encoding, entityTag, Optional.empty());
+    }
+
+    /** A content that has no pieces to record. */
+    public PrivateContent(ContentEncoding encoding, String entityTag, Optional<InlineBytes> inline) {
+        this(encoding, entityTag, inline, Optional.empty());
     }
 
     /** The MD5 of the plain bytes; empty if they were uploaded in parts. */

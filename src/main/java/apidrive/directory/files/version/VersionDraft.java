@@ -13,7 +13,7 @@ import apidrive.object.read.InlineBytes;
 /**
  * A version that is to be written.
  *
- * @param content   the pin under which all chunks of the object are already stored; only an id if it is inline
+ * @param content   the pin under which all chunks of the object are already stored; only an id if it has none
  * @param object    the root of the stored bytes, and the size and hashes of the plain bytes
  * @param encrypted empty in a public space
  * @param lock      the object lock that an S3 client asks for; a copy does not get that of its source
@@ -44,6 +44,11 @@ public record VersionDraft(UUID content, StoredObject object, Optional<PrivateCo
     /** The bytes of a file that is to be stored in its row. */
     public Optional<InlineBytes> inline() {
         return encrypted.flatMap(PrivateContent::inline);
+    }
+
+    /** The pieces of a file that went to the object store. */
+    public Optional<UncommittedPieces> pieces() {
+        return encrypted.flatMap(PrivateContent::pieces);
     }
 
     /** Returns the draft with the values of {@code defaults} that its own stat lacks. */

@@ -131,9 +131,8 @@ public final class Multiparts {
             Map<String, String> checksum) {
         return directory.change(Action.UPLOAD, upload.key().path(), caller, change -> {
             requireGuestMayWrite(change.connection(), upload, caller);
-            Multipart.Part part = Multipart.Part.of(number, bytes, checksum, change.now());
-            PartRows.put(change, lock(change, upload.key().space(), upload.id()).requireUnfinished(), part);
-            return part;
+            Multipart locked = lock(change, upload.key().space(), upload.id()).requireUnfinished();
+            return PartRows.put(change, locked, number, bytes, checksum);
         });
     }
 

@@ -1,10 +1,13 @@
 package apidrive.directory.protocols.multipart;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -14,8 +17,10 @@ import apidrive.cluster.release.PendingReleases.Deleted;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
+import apidrive.directory.features.store.PieceSets;
 import apidrive.directory.files.change.Change;
 import apidrive.directory.files.rows.FileRows;
+import apidrive.directory.files.version.VersionDraft;
 import apidrive.object.ContentEncoding;
 import apidrive.object.ContentKey;
 import apidrive.object.PartList;
@@ -70,10 +75,12 @@ public final class PartRows {
         return Sql.first(connection, OTHERS, row -> row.getLong(1), upload.space(), upload.id(), number).orElse(0L);
     }
 
-    /** Adds a part, and deletes an earlier one with its number. Throws BUSY if its pin is already in use. */
-    public static void put(Change change, Multipart upload, Multipart.Part part) throws SQLException {
+    /** Adds stored bytes as a part, and deletes an earlier one with its number. Throws BUSY if its pin is in use. */
+    public static Multipart.Part put(Change change, Multipart upload, int number, VersionDraft bytes,
+            Map<String, String> checksum) throws SQLException {
         Connection connection = change.connection();
-        delete(change, upload, part.number());
+        delete(change, upload, number);
+        Multipart.Part part = Multipart.Part.of(number, bytes, checksum, change.now());
         PartList.Part object = part.object();
         int rows = Sql.run(connection, INSERT, upload.space(), upload.id(), part.number(), object.root().bytes(),
                 object.size(), object.encoding().key().bytes(), object.encoding().isCompressed(), part.md5(),
@@ -82,34 +89,44 @@ public final class PartRows {
         if (rows == 0) {
             throw FileRows.pinInUse();
         }
+        if (bytes.pieces().isPresent()) {
+            bytes.pieces().get().commit(connection, upload.space(), part.pin(), Optional.empty());
+        }
+        return part;
     }
 
     /** Deletes the part with this number, if there is one. */
     public static void delete(Change change, Multipart upload, int number) throws SQLException {
-        delete(change.connection(), change.releaseAt(), DELETE_ONE, upload.space(), upload.id(), number);
+        release(change.connection(), upload.space(), Sql.rows(change.connection(), DELETE_ONE, Deleted::of,
+                upload.space(), upload.id(), number), change.releaseAt());
     }
 
     /** Moves parts to a content, which counts their bytes from now on. Deletes the other parts of the upload. */
     public static void moveToContent(Change change, Multipart upload, List<Multipart.Part> parts, UUID content)
             throws SQLException {
         Connection connection = change.connection();
-        Sql.run(connection, MOVE, content, Sql.array(connection, "uuid", parts, Multipart.Part::pin),
-                Sql.array(connection, "integer", parts, Multipart.Part::number), upload.space());
+        Array pins = Sql.array(connection, "uuid", parts, Multipart.Part::pin);
+        Sql.run(connection, MOVE, content, pins, Sql.array(connection, "integer", parts, Multipart.Part::number),
+                upload.space());
+        PieceSets.joinParts(connection, upload.space(), pins, content);
         deleteAll(connection, upload.space(), upload.id(), change.releaseAt());
     }
 
     /** Deletes the parts of an upload, and schedules the release of their pins. */
     static void deleteAll(Connection connection, int space, UUID upload, Instant releaseAt) throws SQLException {
-        delete(connection, releaseAt, DELETE_ALL, space, upload);
+        release(connection, space, Sql.rows(connection, DELETE_ALL, Deleted::of, space, upload), releaseAt);
     }
 
     public static Set<UUID> pins(List<Multipart.Part> parts) {
         return parts.stream().map(Multipart.Part::pin).collect(Collectors.toSet());
     }
 
-    private static void delete(Connection connection, Instant releaseAt, String sql, Object... values)
+    private static void release(Connection connection, int space, List<Deleted> parts, Instant at)
             throws SQLException {
-        PendingReleases.add(connection, Sql.rows(connection, sql, Deleted::of, values), releaseAt);
+        if (!parts.isEmpty()) {
+            PendingReleases.add(connection, parts, at);
+            PieceSets.retireParts(connection, space, Sql.array(connection, "uuid", parts, Deleted::pin), at);
+        }
     }
 
     private static Multipart.Part part(ResultSet row) throws SQLException {

@@ -19,6 +19,7 @@ import apidrive.common.tree.Label;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.GroupRole;
 import apidrive.directory.base.right.Roles;
+import apidrive.directory.features.store.PieceSets;
 import apidrive.directory.files.change.Change;
 import apidrive.directory.protocols.multipart.Multipart;
 import apidrive.directory.protocols.multipart.MultipartRows;
@@ -46,7 +47,8 @@ final class SyncUploadRows {
             SELECT COALESCE(min(number) FILTER (WHERE part_name = ?), max(number) + 1, 1) FROM directory.part
              WHERE space = ? AND upload = ?""";
     private static final String SET_NAME = "UPDATE directory.part SET part_name = ? WHERE space = ? AND pin = ?";
-    private static final String MOVE_PARTS = "UPDATE directory.part SET space = ? WHERE space = ? AND upload = ?";
+    private static final String MOVE_PARTS =
+            "UPDATE directory.part SET space = ? WHERE space = ? AND upload = ? RETURNING pin";
 
     private SyncUploadRows() {
     }
@@ -101,6 +103,7 @@ final class SyncUploadRows {
 
     /** Moves the parts of an upload to another space. */
     static void moveParts(Connection connection, Multipart upload, int space) throws SQLException {
-        Sql.run(connection, MOVE_PARTS, space, upload.space(), upload.id());
+        List<UUID> pins = Sql.rows(connection, MOVE_PARTS, Sql::uuid, space, upload.space(), upload.id());
+        PieceSets.moveParts(connection, upload.space(), space, connection.createArrayOf("uuid", pins.toArray()));
     }
 }

@@ -99,8 +99,7 @@ public record SyncUploads(Directory directory, Database database) {
             requireWritable(connection, file(upload), caller);
             MultipartRows.lock(change, upload.space(), upload.id());
             int number = SyncUploadRows.number(connection, upload, name);
-            Multipart.Part part = Multipart.Part.of(number, bytes, Map.of(), change.now());
-            PartRows.put(change, upload, part);
+            Multipart.Part part = PartRows.put(change, upload, number, bytes, Map.of());
             SyncUploadRows.setName(connection, upload, part, name);
             return part;
         });

@@ -1,0 +1,108 @@
+package apidrive.piece.large;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+import apidrive.common.job.Futures;
+import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Digest;
+import apidrive.directory.features.store.Piece;
+
+/**
+ * Writes one piece while its bytes arrive: in one request if it is small, otherwise in parts, several at a time. If
+ * the store is slower than the caller, {@link #add} waits. Methods throw STORE_UNAVAILABLE, STORE_FULL and BUSY. For
+ * one thread, which must close it.
+ */
+final class LargePieceWriter implements AutoCloseable {
+    static final int PART_BYTES = 8 << 20;  // S3 wants at least 5 MiB
+    private static final int MAX_IN_FLIGHT = 4;  // parts: with the one being filled, 40 MiB of temporary files
+
+    private record Sending(PartFile file, CompletableFuture<String> tag) {
+    }
+
+    private final LargeStore store;
+    private final Piece.Place place;
+    private final Executor executor;
+    private final Deque<Sending> inFlight = new ArrayDeque<>();
+    private final List<String> tags = new ArrayList<>();
+    private final List<Digest> leaves = new ArrayList<>();
+    private final List<Digest> blocks = new ArrayList<>();
+    private PartFile filling = new PartFile();
+    private String upload;  // null before the second part
+    private int size;
+
+    LargePieceWriter(LargeStore store, Piece.Place place, Executor executor) {
+        this.store = store;
+        this.place = place;
+        this.executor = executor;
+    }
+
+    /** Adds the next bytes, unless the piece {@link #isFull}. Each leaf but the last has 64 KiB. */
+    void add(Chunk leaf) {
+        if (filling.size() == PART_BYTES) {
+            sendPart();
+            filling = nextFile();
+        }
+        if (leaves.size() == BlockHash.LEAVES) {
+            endBlock();
+        }
+        filling.append(leaf.data());
+        leaves.add(leaf.digest());
+        size += leaf.size();
+    }
+
+    boolean isFull() {
+        return size == Piece.MAX_LARGE_BYTES;
+    }
+
+    /** Returns the piece once the store has confirmed all its bytes. At least one leaf must have been added. */
+    Piece finish() {
+        if (upload == null) {
+            store.put(place.key(), filling.body());
+        } else {
+            sendPart();
+            inFlight.forEach(part -> tags.add(Futures.join(part.tag())));
+            store.completeUpload(place.key(), upload, tags);
+        }
+        endBlock();
+        return Piece.ofBlocks(size, blocks).at(place);
+    }
+
+    /** Deletes the temporary files, which also ends the requests that still read them. */
+    @Override
+    public void close() {
+        filling.close();
+        inFlight.forEach(part -> part.file().close());
+    }
+
+    private void endBlock() {
+        blocks.add(BlockHash.of(leaves));
+        leaves.clear();
+    }
+
+    private void sendPart() {
+        if (upload == null) {
+            upload = store.beginUpload(place.key());
+        }
+        int number = tags.size() + inFlight.size() + 1;
+        LargeStore.Body body = filling.body();
+        inFlight.add(new Sending(filling,
+                CompletableFuture.supplyAsync(() -> store.putPart(place.key(), upload, number, body), executor)));
+    }
+
+    /** Returns the file of the oldest part once that is stored, or a new one while few parts are being sent. */
+    private PartFile nextFile() {
+        Sending oldest = inFlight.element();
+        if (inFlight.size() <= MAX_IN_FLIGHT && !oldest.tag().isDone()) {
+            return new PartFile();
+        }
+        tags.add(Futures.join(oldest.tag()));
+        inFlight.remove();
+        oldest.file().clear();
+        return oldest.file();
+    }
+}

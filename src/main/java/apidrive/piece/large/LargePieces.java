@@ -1,0 +1,86 @@
+package apidrive.piece.large;
+
+import static apidrive.common.problem.Problem.STORE_FULL;
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+
+import apidrive.common.problem.ProblemException;
+import apidrive.directory.features.store.Piece;
+import apidrive.directory.features.store.PieceDeletions;
+import apidrive.directory.features.store.Pieces;
+import apidrive.directory.features.store.Store;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the readers and writers of large pieces share. Thread-safe.
+ *
+ * @param executor sends the parts of uploads; each upload gives it a few tasks at a time
+ */
+public record LargePieces(Pieces pieces, PieceDeletions deletions, LargeStore.Connector stores, Executor executor,
+        InstantSource clock) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LargePieces.class);
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    /**
+     * Reads one random block of a piece, or all blocks if it is marked as damaged, and records the result. Returns
+     * whether they are intact. Throws STORE_UNAVAILABLE.
+     */
+    public boolean verify(Piece piece) {
+        int sample = ThreadLocalRandom.current().nextInt(piece.size());
+        try (BlockReader blocks =
+                piece.isDamaged() ? openBlocks(piece, 0, piece.size()) : openBlocks(piece, sample, sample + 1)) {
+            while (blocks.hasNext()) {
+                if (blocks.next().isEmpty()) {
+                    markDamaged(piece);
+                    return false;
+                }
+            }
+        }
+        pieces.recordCheck(piece.place().orElseThrow(), true, clock.instant());
+        return true;
+    }
+
+    BlockReader openBlocks(Piece piece, int from, int to) {
+        return new BlockReader(stores.open(piece.place().orElseThrow().store().address()), piece, from, to);
+    }
+
+    void markDamaged(Piece piece) {
+        Piece.Place place = piece.place().orElseThrow();
+        if (!piece.isDamaged()) {
+            LOG.error("the object store has lost or changed a piece store={} key={}", place.store().id(), place.key());
+        }
+        pieces.recordCheck(place, false, clock.instant());
+    }
+
+    /** Fails at once during an outage. Requests that wait for the store would take the places of all others. */
+    static void requireWorking(Store store) {
+        if (store.failure().isPresent()) {
+            throw unavailable(null);
+        }
+    }
+
+    /** Runs requests to the store for a client. The store's address and errors are only for administrators. */
+    static void hidingDetails(Runnable requests) {
+        try {
+            requests.run();
+        } catch (ProblemException e) {
+            if (e.problem() != STORE_UNAVAILABLE && e.problem() != STORE_FULL) {
+                throw e;
+            }
+            LOG.warn("a request to the object store failed: {}", e.detail());
+            throw e.problem() == STORE_FULL ? STORE_FULL.because("the object store for large files is full", e)
+                    : unavailable(e);
+        }
+    }
+
+    private static ProblemException unavailable(Throwable cause) {
+        return STORE_UNAVAILABLE.because("the object store for large files does not work at the moment; try again "
+                + "later", RETRY, cause);
+    }
+}
