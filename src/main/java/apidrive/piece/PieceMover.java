@@ -86,8 +86,14 @@ public final class PieceMover {
         return StoreChoice.rank(object.pin(), usable, List.of(), 1).size() >= layout.requiredPieces(usable.size());
     }
 
-    /** Begins or resumes a move; empty if the content is deleted, or another writer is moving it. */
+    /**
+     * Begins or resumes a move. Empty if the content is deleted, if another writer is moving it, or if it leaves the
+     * object store for the servers, which still have its chunks.
+     */
     Optional<Move> begin(Movable object, Layout layout, boolean isFixed) {
+        if (!isFixed && layout.isCopiesOnServers() && tables.sets().returnToChunks(object, clock.instant())) {
+            return Optional.empty();
+        }
         return tables.sets().claim(object, layout, isFixed, clock.instant()).map(set -> new Move(object, set));
     }
 

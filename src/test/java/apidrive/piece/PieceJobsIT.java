@@ -456,7 +456,6 @@ class PieceJobsIT {
 
         pause.end(backup);
         space.hasLostLock = true;
-        space.pass(MINUTE);
         assertThatThrownBy(() -> space.pass(MINUTE)).isInstanceOf(ProblemException.class);
         assertThat(space.keys()).hasSize(2);
 

@@ -42,6 +42,10 @@ public final class PieceSets {
                AND (? OR NOT is_fixed AND (location, data_pieces, parity_pieces) <> (?, ?, ?))""";
     private static final String RETIRE_ACTIVE =
             RETIRE + "space = ? AND pin = ? AND state = 'active' RETURNING release_at IS NOT NULL";
+    /** After a restore of the directory, the chunks may be gone although their release seems to lie ahead. */
+    private static final String RETIRE_IF_CHUNKS_EXIST = RETIRE + """
+            space = ? AND pin = ? AND state = 'active' AND location = 'object_store' AND release_at IS NOT NULL
+            AND NOT EXISTS (SELECT FROM directory.revived_pin WHERE pin = piece_set.pin)""";
     private static final String RETIRE_WRITING = RETIRE + "space = ? AND piece_set = ? AND state = 'writing'";
     private static final String RETIRE_ABANDONED = RETIRE + "state = 'writing' AND due_at < ?";
     private static final String CLAIM_SET = """
@@ -186,6 +190,11 @@ public final class PieceSets {
     /** Records why writing failed. A writer may claim the set again at {@code retryAt}. */
     public void postpone(PieceSet set, String error, Instant retryAt) {
         database.update(POSTPONE, retryAt, error, set.space(), set.id());
+    }
+
+    /** Takes back a move to the object store. Returns false if there was none, or its chunks are released. */
+    public boolean returnToChunks(Movable object, Instant now) {
+        return database.update(RETIRE_IF_CHUNKS_EXIST, now.plus(restoreWindow), object.space(), object.pin()) > 0;
     }
 
     /** Gives up an unfinished set. */
