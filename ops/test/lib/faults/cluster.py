@@ -86,7 +86,7 @@ class Cluster:
         """Returns the status and the body of an administrator's request; status 0 if there is no answer."""
         connection = http.client.HTTPConnection(machine.host, machine.port, timeout=seconds)
         headers = {"Content-Type": "application/json"} | (
-            {"Authorization": f"Bearer {self.token}"} if "/admin/" in path else {}
+            {"Authorization": f"Bearer {self.token}"} if "/admin/" in path or "/storage/" in path else {}
         )
         try:
             connection.request(method, path, None if document is None else json.dumps(document), headers)

@@ -20,6 +20,7 @@ import javax.sql.DataSource;
 
 import apidrive.bench.client.Bucket;
 import apidrive.bench.client.HttpConnection;
+import apidrive.bench.race.Workload.Access;
 import apidrive.bench.server.Databases;
 import apidrive.bench.server.Programs;
 import apidrive.bench.server.ServerProcess;
@@ -104,7 +105,7 @@ class ApiDrive extends Entrant {
     }
 
     @Override
-    final String flushes() {
+    String flushes() {
         return "data and name";
     }
 

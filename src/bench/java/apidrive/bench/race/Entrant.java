@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import apidrive.bench.client.Bucket;
+import apidrive.bench.race.Workload.Access;
 import apidrive.bench.server.Server;
 import apidrive.bench.server.ServerProcess;
 

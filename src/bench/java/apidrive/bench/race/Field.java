@@ -28,21 +28,25 @@ final class Field implements AutoCloseable {
             options.files.forEach(files -> entrants.add(new NodeWithFiles(files, folder, war, options)));
             return;
         }
+        if (options.objectStore != null) {
+            OtherServer store = otherServer(options.objectStore);
+            options.wars.forEach(each ->
+                    entrants.add(new NodeWithObjectStore(nameOfNextWar(), store, folder, each, options)));
+            entrants.add(store);
+            return;
+        }
         if (options.wants(Kind.APIDRIVE)) {
-            for (Path each : options.wars) {
-                String name = entrants.isEmpty() ? ApiDrive.NAME : "WAR " + (entrants.size() + 1);
-                entrants.add(new ApiDrive(name, folder, each, options));
-            }
+            options.wars.forEach(each -> entrants.add(new ApiDrive(nameOfNextWar(), folder, each, options)));
         }
         if (options.nodes == 1) {
             if (options.wants(Kind.DISTANT)) {
                 entrants.add(new DistantDatabase(folder, war, options));
             }
-            add(Kind.MINIO, new Minio(folder));
-            add(Kind.SEAWEEDFS, new SeaweedFs(folder));
+            add(Kind.MINIO);
+            add(Kind.SEAWEEDFS);
         }
-        add(Kind.GARAGE, new Garage(folder, options.nodes, false));
-        add(Kind.GARAGE_FSYNC, new Garage(folder, options.nodes, true));
+        add(Kind.GARAGE);
+        add(Kind.GARAGE_FSYNC);
     }
 
     List<Entrant> entrants() {
@@ -77,10 +81,24 @@ final class Field implements AutoCloseable {
         }
     }
 
-    private void add(Kind kind, OtherServer server) {
+    private String nameOfNextWar() {
+        return entrants.isEmpty() ? ApiDrive.NAME : "WAR " + (entrants.size() + 1);
+    }
+
+    private OtherServer otherServer(Kind kind) {
+        return switch (kind) {
+            case MINIO -> new Minio(folder);
+            case SEAWEEDFS -> new SeaweedFs(folder);
+            case GARAGE, GARAGE_FSYNC -> new Garage(folder, options.nodes, kind == Kind.GARAGE_FSYNC);
+            case APIDRIVE, DISTANT -> throw new IllegalArgumentException(kind + " is not another project's server");
+        };
+    }
+
+    private void add(Kind kind) {
         if (!options.wants(kind)) {
             return;
         }
+        OtherServer server = otherServer(kind);
         if (Programs.isOnPath(server.program())) {
             entrants.add(server);
         } else {

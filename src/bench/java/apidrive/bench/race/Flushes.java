@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import apidrive.bench.client.BucketClient;
 import apidrive.bench.client.Payload;
 import apidrive.bench.measure.Markdown;
+import apidrive.bench.race.Workload.Access;
 import apidrive.bench.server.Programs;
 import apidrive.bench.server.ServerProcess;
 

@@ -9,6 +9,7 @@ import apidrive.bench.client.Bucket;
 import apidrive.bench.client.BucketClient;
 import apidrive.bench.client.Payload;
 import apidrive.bench.contender.Contender;
+import apidrive.bench.race.Workload.Access;
 import apidrive.bench.server.Server;
 
 /** A workload on one entrant. Each client has one connection, and sends its next request after the last answer. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import apidrive.bench.client.Bucket;
 import apidrive.bench.client.HttpConnection;
 import apidrive.bench.client.Signer;
+import apidrive.bench.race.Workload.Access;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 
@@ -46,7 +47,7 @@ final class NodeAccounts {
         if (!accounts.containsKey(name)) {
             accounts.put(name, create(name));
             if (access == Access.QUOTA) {
-                send("PUT /api/admin/spaces/" + name, adminToken, new Document().with("Quota", QUOTA_BYTES));
+                putAsAdministrator("/api/admin/spaces/" + name, new Document().with("Quota", QUOTA_BYTES));
             }
         }
         return access == Access.WEBDAV ? accounts.get(name).webDav() : accounts.get(name).s3();
@@ -64,6 +65,11 @@ final class NodeAccounts {
             connection.exchange(("GET " + path + " HTTP/1.1\r\nHost: 127.0.0.1:" + port + "\r\nAuthorization: Bearer "
                     + adminToken + "\r\n\r\n").getBytes(US_ASCII));
         }
+    }
+
+    /** Throws unless the answer is a success. */
+    void putAsAdministrator(String path, Document document) throws IOException {
+        send("PUT " + path, adminToken, document);
     }
 
     private Account create(String name) throws IOException {

@@ -16,6 +16,7 @@ import apidrive.bench.client.BucketClient;
 import apidrive.bench.client.Parallel;
 import apidrive.bench.client.Payload;
 import apidrive.bench.measure.Markdown;
+import apidrive.bench.race.Workload.Access;
 import apidrive.common.sql.Sql;
 import apidrive.postgres.embedded.EmbeddedDatabase;
 import apidrive.postgres.embedded.EmbeddedDirectory;

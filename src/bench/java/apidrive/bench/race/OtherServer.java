@@ -8,6 +8,7 @@ import apidrive.bench.client.Bucket;
 import apidrive.bench.client.BucketClient;
 import apidrive.bench.client.Payload;
 import apidrive.bench.client.Signer;
+import apidrive.bench.race.Workload.Access;
 import apidrive.testing.Ports;
 
 /** An S3 server of another project, with one access key and one bucket. */

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import apidrive.bench.measure.Machine;
 import apidrive.bench.measure.Profiler;
 import apidrive.bench.server.Programs;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.Lists;
 import picocli.CommandLine;
@@ -46,6 +47,7 @@ public final class Race implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         List<Workload> all = !options.files.isEmpty() ? Workloads.ofManyFiles()
+                : options.objectStore != null ? Workloads.ofObjectStore()
                 : options.nodes > 1 ? Workloads.ofNetwork() : Workloads.ofOneNode(options.tree);
         if (options.list) {
             all.forEach(workload -> System.out.println(workload.name()));
@@ -132,7 +134,10 @@ public final class Race implements Callable<Integer> {
                 System.out.println(results.ratioTable());
             }
             System.out.println(results.cpuTable());
-            if (options.files.isEmpty()) {
+            if (options.objectStore != null) {
+                String store = Iterables.getLast(results.entrants()).name();
+                System.out.println(Targets.table(Targets.ofObjectStore(store), results));
+            } else if (options.files.isEmpty()) {
                 System.out.println(Targets.table(options.nodes > 1 ? Targets.NETWORK : Targets.ONE_NODE, results));
             }
         }

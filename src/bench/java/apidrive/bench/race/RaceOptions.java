@@ -34,6 +34,12 @@ final class RaceOptions {
             description = "Races only single nodes of API Drive, which start with these numbers of files, such as "
                     + "10000000,100000. At least 2500. Ten million need 35 GB of disk")
     List<Integer> files = List.of();
+    /** Null unless the race is about an object store. */
+    @Option(names = "--object-store", paramLabel = "NAME",
+            description = "Races only that server (minio, garage, garage_fsync or seaweedfs), and a node that keeps "
+                    + "its large files there")
+    Kind objectStore;
+
     @Option(names = "--seconds", defaultValue = "1", description = "Length of a turn. Default: ${DEFAULT-VALUE}")
     double seconds;
     @Option(names = "--rounds", defaultValue = "3",

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import apidrive.bench.client.Bucket;
 import apidrive.bench.client.Signer;
+import apidrive.bench.race.Workload.Access;
 import apidrive.bench.server.Programs;
 
 /** Copies a folder with {@code rclone copy} and its defaults. rclone itself compares the MD5 of each stored file. */

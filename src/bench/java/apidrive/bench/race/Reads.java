@@ -7,6 +7,7 @@ import apidrive.bench.client.Bucket;
 import apidrive.bench.client.BucketClient;
 import apidrive.bench.client.Parallel;
 import apidrive.bench.client.Payload;
+import apidrive.bench.race.Workload.Access;
 
 /** Reads from files that were stored before: up to 1,000 of them, and up to 64 MiB. Every answer is checked. */
 final class Reads extends Load {

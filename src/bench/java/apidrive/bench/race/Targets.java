@@ -32,6 +32,10 @@ final class Targets {
     private Targets() {
     }
 
+    static List<Target> ofObjectStore(String store) {
+        return List.of(new Target("PUT 256 MiB", store, 0.6), new Target("GET 256 MiB", store, 0.6));
+    }
+
     /** Returns a table of the targets for which the race has measured both sides. */
     static String table(List<Target> targets, Results results) {
         Markdown table = new Markdown("workload", "compared with", "ratio", "target");

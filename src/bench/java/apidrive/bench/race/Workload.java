@@ -9,6 +9,18 @@ import java.util.function.Function;
  * @param mebibytes the size of a file, if the rate is shown in MiB/s; else 0
  */
 record Workload(String name, Scope scope, int mebibytes, Function<Entrant, Load> load) {
+    /** How the clients of a workload reach their files. Servers other than API Drive offer only {@link #S3}. */
+    enum Access {
+        /** All clients share a bucket. */
+        S3,
+        /** All clients share a bucket in a space with a quota. */
+        QUOTA,
+        /** Each client has its own account and bucket. */
+        ACCOUNTS,
+        /** All clients share a folder, and sign in with an app password. */
+        WEBDAV
+    }
+
     /** Which entrants run a workload. */
     enum Scope {
         ALL,

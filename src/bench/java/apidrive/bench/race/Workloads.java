@@ -9,6 +9,7 @@ import java.util.List;
 
 import apidrive.bench.race.Load.Shape;
 import apidrive.bench.race.Reads.Request;
+import apidrive.bench.race.Workload.Access;
 import apidrive.bench.race.Workload.Scope;
 
 /** Lists the workloads, in the order of the tables. Unless its name says otherwise, a workload has 16 clients. */
@@ -46,6 +47,15 @@ final class Workloads {
         Workloads list = new Workloads();
         list.addPutAndGet("4 KiB", Scope.ALL, shape(SMALL, CLIENTS));
         list.addPutAndGet("1 MiB", Scope.ALL, shape(MIB, CLIENTS));
+        return list.all;
+    }
+
+    /** Returns the workloads of a {@link NodeWithObjectStore}. */
+    static List<Workload> ofObjectStore() {
+        Workloads list = new Workloads();
+        list.addPutAndGet("256 MiB", Scope.ALL, shape(LARGE, 1));
+        list.add("multipart 256 MiB", Scope.ALL, shape(LARGE, 1), Multipart::new);
+        list.addPutAndGet("2 MiB", Scope.ALL, shape(2 * MIB, CLIENTS));
         return list.all;
     }
 
