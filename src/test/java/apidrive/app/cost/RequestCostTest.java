@@ -28,10 +28,10 @@ class RequestCostTest {
             S3 PUT              |    4 |          7 |           8 |       1 |           4
             S3 PUT              |   16 |         12 |          12 |       2 |           4
             S3 PUT              |   64 |          8 |           9 |       1 |           4
-            S3 PUT              | 3072 |         14 |          15 |       1 |           4
+            S3 PUT              | 3072 |         15 |          16 |       1 |           4
             S3 overwrite        |    4 |         10 |          11 |       1 |           4
-            S3 upload part      | 1024 |         18 |          19 |       1 |           4
-            S3 complete upload  | 1024 |         28 |          29 |       1 |           0
+            S3 upload part      | 1024 |         19 |          20 |       1 |           4
+            S3 complete upload  | 1024 |         29 |          30 |       1 |           0
             S3 DELETE           |    4 |         10 |          11 |       1 |           0
             WebDAV PUT          |    4 |         11 |          12 |       1 |           3
             WebDAV DELETE       |    4 |         10 |          11 |       1 |           0
