@@ -257,6 +257,7 @@ public final class Node implements AutoCloseable {
         if (isFullNode) {
             objects.start(jobs);
             jobs.start(stores.fullNodes());
+            jobs.start(stores.objectStore());
             pieces.start(jobs);
             drive.start(jobs);
             dumps.start(jobs);

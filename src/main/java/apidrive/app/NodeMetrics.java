@@ -131,7 +131,7 @@ final class NodeMetrics implements AutoCloseable {
     /** Registers gauges that are NaN on a node without the directory, and while the job fails. */
     void registerStores(StoreProblemsJob job) {
         gauge("apidrive.stores.failing", "Stores whose last health check failed. A server counts only if it has "
-                + "pieces" + NEEDS_DIRECTORY,
+                + "pieces, the object store never" + NEEDS_DIRECTORY,
                 () -> job.latest().map(problems -> (double) problems.stores().size()).orElse(Double.NaN));
         gauge("apidrive.stripes.degraded", "Stripes that lack a piece, but can be read" + NEEDS_DIRECTORY,
                 () -> job.latest().map(problems -> (double) problems.degraded()).orElse(Double.NaN));

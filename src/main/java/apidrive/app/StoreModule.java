@@ -14,12 +14,14 @@ import apidrive.api.storage.ProviderSignInResource;
 import apidrive.api.storage.SignOutLinkResource;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.health.Topic;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
 import apidrive.directory.base.connection.FullNodeList;
 import apidrive.directory.features.store.ObjectStoreSums;
 import apidrive.directory.features.store.StoreAddress;
 import apidrive.directory.features.store.StoreKind;
+import apidrive.directory.features.store.StoreStates;
 import apidrive.directory.features.store.Stores;
 import apidrive.directory.people.credential.Sessions;
 import apidrive.directory.people.signin.LoginThrottle;
@@ -28,6 +30,7 @@ import apidrive.piece.StoreConnector;
 import apidrive.piece.cloud.CloudAccounts;
 import apidrive.piece.cloud.Clouds;
 import apidrive.piece.large.LargeStore;
+import apidrive.piece.large.ObjectStoreSetup;
 import apidrive.piece.server.PieceRoutes;
 import apidrive.piece.server.PieceTable;
 import apidrive.piece.server.ServerInfo;
@@ -41,6 +44,7 @@ final class StoreModule implements AutoCloseable {
     private final PieceTable localPieces;
     private final ServerStores servers;
     private final Clouds clouds;
+    private final ObjectStoreSetup objectStore;
     private final List<PeerRoute> peerRoutes = new ArrayList<>();
     private final Map<StoreKind, StoreConnector> connectors = new EnumMap<>(StoreKind.class);
     private final List<Object> resources = new ArrayList<>();
@@ -55,6 +59,9 @@ final class StoreModule implements AutoCloseable {
         this.clouds = new Clouds(context.config().clouds(), stores, context.clock());
         Stream.of(StoreKind.values()).filter(StoreKind::isCloud).forEach(kind -> connectors.put(kind, clouds));
         connectors.put(StoreKind.OBJECT_STORE, clouds);
+        this.objectStore = new ObjectStoreSetup(stores, new StoreStates(context.directoryDatabase()), clouds,
+                context.config().clouds().objectStore());
+        context.health().poll(Topic.OBJECT_STORE, objectStore::check);
         resources.addAll(cloudResources(context, access));
         this.fullNodes = new FullNodeList(context.directory().connection(), network.view().self(),
                 context.config().members().urlsFor(context.config().url().getHost()));
@@ -80,6 +87,10 @@ final class StoreModule implements AutoCloseable {
     /** Opens the object store of the drive. */
     LargeStore openLarge(StoreAddress address) {
         return clouds.openLarge(address);
+    }
+
+    ObjectStoreSetup objectStore() {
+        return objectStore;
     }
 
     FullNodeList fullNodes() {
@@ -118,7 +129,7 @@ final class StoreModule implements AutoCloseable {
                 new CloudAccounts(directory, stores, context.clock()), new Sessions(directory),
                 new LoginThrottle(directory, context.clock()));
         return List.of(new CloudResource(access.authenticator(), stores, clouds),
-                new ObjectStoreResource(access.authenticator(), stores, new ObjectStoreSums(directory), clouds),
+                new ObjectStoreResource(access.authenticator(), stores, new ObjectStoreSums(directory), objectStore),
                 new SignOutLinkResource(access.authenticator(), signIn.sessions()),
                 new ProviderListResource(clouds.providers(), config.publicUrl()),
                 new ProviderSignInResource(signIn, stores, access.providerSignInSigner(), config.publicUrl()));

@@ -15,6 +15,6 @@ public record RepairDelays(Duration server, Duration external) {
 
     /** Whether the pieces of a store belong in others of its kind. The object store has no other. */
     boolean needsEvacuation(Store store, Instant now) {
-        return store.address().kind() != StoreKind.OBJECT_STORE && (store.isDraining() || isLost(store, now));
+        return !store.isObjectStore() && (store.isDraining() || isLost(store, now));
     }
 }

@@ -22,7 +22,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
         Result copiesCheck) {
     /** How safe the files are. */
     public enum State {
-        /** Every file survives the loss of one store or more. */
+        /** Every file survives the loss of one store or more, or is in the object store, which protects it. */
         SAFE,
         /** The files should have spare copies, but the servers have not verified that lately. */
         UNKNOWN,
@@ -35,7 +35,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
     }
 
     public State state() {
-        if (report.unreadable() > 0 || report.lost() > 0) {
+        if (report.unreadable() > 0 || report.lost() > 0 || isObjectStoreAway()) {
             return State.UNREADABLE;
         }
         if (isIncomplete() || isRechecked()) {
@@ -47,13 +47,14 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
         return chunks() == Result.OK ? State.SAFE : State.UNKNOWN;
     }
 
-    /** Says where the files are and what they survive; a third sentence names those that are stored inline. */
+    /** Says where the files are and what they survive; a last sentence names those that are stored inline. */
     public String summary() {
-        Layout layout = policy.layout();
+        Layout layout = layout();
         int pieces = layout.requiredPieces(servers);
         String form = layout.data() > 1 ? layout.data() + " + " + layout.parity() + " pieces"
                 : pieces + (pieces == 1 ? " copy" : " copies");
         return subject() + " " + form + " " + place(layout.location()) + ". " + safety()
+                + (isLeavingObjectStore() ? " Some are still in the object store, and as safe as that store." : "")
                 + (report.inlineBytes() > 0 ? " Files of up to 4 kB usually stay in the directory instead." : "");
     }
 
@@ -65,8 +66,25 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
         long ready = usable.stream().filter(store -> store.acceptsPieces()
                 && store.usage().used() < store.usage().capacity().orElse(Long.MAX_VALUE)).count();
         int required = layout.requiredPieces(usable.size());
-        return report.waitingBytes() == 0 || ready >= required ? Optional.empty() : Optional.of("too few " + noun()
+        if (report.waitingBytes() == 0 || ready >= required) {
+            return Optional.empty();
+        }
+        return Optional.of(layout.isInObjectStore() ? "the object store does not work" : "too few " + noun()
                 + "s are reachable and have free space: " + ready + " of the " + required + " that the files need");
+    }
+
+    /** The layout of the files that the drive protects itself: with an object store, that of the small ones. */
+    private Layout layout() {
+        return policy.layout().isInObjectStore() ? Layout.copies(Location.SERVERS, chunkCopies) : policy.layout();
+    }
+
+    private boolean isLeavingObjectStore() {
+        return !policy.layout().isInObjectStore() && report.layouts().contains(Layout.OBJECT_STORE);
+    }
+
+    private boolean isObjectStoreAway() {
+        return report.layouts().contains(Layout.OBJECT_STORE) && report.stores().stream()
+                .anyMatch(share -> share.store().isObjectStore() && share.store().failure().isPresent());
     }
 
     private boolean isIncomplete() {
@@ -77,12 +95,17 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
         return report.chunkBytes() > 0 ? copiesCheck : Result.OK;
     }
 
+    /** A recheck of the object store is only a listing, which also follows each change of its keys. */
     private boolean isRechecked() {
-        return report.stores().stream()
+        return report.stores().stream().filter(share -> !share.store().isObjectStore())
                 .anyMatch(share -> share.pieces() > 0 && share.store().recheck() != Store.Recheck.NONE);
     }
 
     private String subject() {
+        if (policy.layout().isInObjectStore()) {
+            return "Files of 1 MiB or more " + (report.waitingBytes() > 0 ? "are moving to" : "are in")
+                    + " the object store, where they are as safe as that store. Smaller files are stored as";
+        }
         if (report.waitingBytes() > 0) {
             return "Files are moving to";
         }
@@ -91,12 +114,13 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
 
     private boolean haveOldFilesFewerCopies() {
         return report.waitingBytes() == 0 && report.chunkBytes() > 0
-                && spare(Layout.copies(Location.SERVERS, chunkCopies)) < spare(policy.layout());
+                && spare(Layout.copies(Location.SERVERS, chunkCopies)) < spare(layout());
     }
 
     private String safety() {
         return switch (state()) {
-            case UNREADABLE -> report.lost() > 0 ? "Some came back from a backup, but their bytes are gone."
+            case UNREADABLE -> isObjectStoreAway() ? "Large files cannot be read until the object store works again."
+                    : report.lost() > 0 ? "Some came back from a backup, but their bytes are gone."
                     : "Some cannot be read until the storage that failed works again.";
             case DEGRADED -> report.unchecked() > 0 ? "Their copies are being checked after a restore."
                     : isIncomplete() ? "Some lack a copy or piece until the storage that failed is back or replaced."
@@ -109,20 +133,23 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
     }
 
     private String unprotected() {
-        if (spare(policy.layout()) > 0) {
+        if (spare(layout()) > 0) {
             return "Some files have no spare copy.";
         }
-        boolean isOnLoneServer = servers == 1 && policy.layout().location() == Location.SERVERS;
+        boolean isOnLoneServer = servers == 1 && layout().location() == Location.SERVERS;
+        if (isOnLoneServer && policy.layout().isInObjectStore()) {
+            return "If this server fails, only a backup restores your files, also the large ones.";
+        }
         return isOnLoneServer ? "If this server fails, only a backup restores them."
                 : "Losing one " + noun() + " loses files.";
     }
 
     /** The number of stores that the least protected file may lose; in an empty space, what the policy promises. */
     private int survivedLosses() {
+        Stream<Layout> pieces = report.layouts().stream().filter(layout -> !layout.isInObjectStore());
         Stream<Layout> chunks = Stream.of(Layout.copies(Location.SERVERS, chunkCopies))
                 .filter(layout -> report.chunkBytes() > 0);
-        return Stream.concat(chunks, report.layouts().stream()).mapToInt(this::spare).min()
-                .orElse(spare(policy.layout()));
+        return Stream.concat(chunks, pieces).mapToInt(this::spare).min().orElse(spare(layout()));
     }
 
     private int spare(Layout layout) {
@@ -140,7 +167,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
     }
 
     private String noun() {
-        return switch (policy.layout().location()) {
+        return switch (layout().location()) {
             case SERVERS -> "server";
             case MEMBERS -> "computer";
             case CLOUDS -> "cloud";

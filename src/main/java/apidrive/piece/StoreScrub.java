@@ -50,7 +50,7 @@ final class StoreScrub implements ParallelJob.Task {
 
     /** The object store is too large to be read in full, and has a scrub of its own. */
     static boolean appliesTo(Store store) {
-        return store.failure().isEmpty() && store.address().kind() != StoreKind.OBJECT_STORE;
+        return store.failure().isEmpty() && !store.isObjectStore();
     }
 
     /** Lists the store, or verifies one piece. */

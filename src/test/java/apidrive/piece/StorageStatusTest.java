@@ -2,6 +2,7 @@ package apidrive.piece;
 
 import static apidrive.common.health.Result.OK;
 import static apidrive.common.health.Result.WARNING;
+import static apidrive.directory.features.store.Layout.OBJECT_STORE;
 import static apidrive.directory.features.store.Location.MEMBERS;
 import static apidrive.directory.features.store.Location.SERVERS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -60,6 +61,22 @@ class StorageStatusTest {
         assertThat(new StorageStatus(MIRRORED, report(1, 1), 3, 3, OK).shortage())
                 .hasValue("too few computers are reachable and have free space: 0 of the 2 that the files need");
         assertThat(new StorageStatus(MIRRORED, report(0, 0), 3, 3, OK).shortage()).isEmpty();
+    }
+
+    @Test
+    void leaves_the_safety_of_large_files_to_the_object_store() {
+        StorageStatus status = new StorageStatus(StoragePolicy.OBJECT_STORE, report(1, 0, OBJECT_STORE), 3, 3, OK);
+
+        assertThat(status.state()).isEqualTo(State.SAFE);
+        assertThat(status.summary()).isEqualTo("Files of 1 MiB or more are in the object store, where they are as "
+                + "safe as that store. Smaller files are stored as 3 copies on the servers. They survive the loss of "
+                + "any 2 servers.");
+    }
+
+    @Test
+    void names_the_object_store_until_the_files_have_left_it() {
+        assertThat(new StorageStatus(StoragePolicy.DEFAULT, report(1, 1, OBJECT_STORE), 3, 3, OK).summary())
+                .startsWith("Files are moving to 3 copies on the servers.").contains("still in the object store");
     }
 
     @Test

@@ -69,7 +69,7 @@ public final class CloudResource {
         Optional<String> space = space(fields);
         UUID wanted = Fields.id(id);
         Store store = stores.list(space, caller).stream().filter(one -> one.id().equals(wanted)).findFirst()
-                .orElseThrow(() -> NOT_FOUND.because("there is no such store"));
+                .filter(one -> !one.isObjectStore()).orElseThrow(() -> NOT_FOUND.because("there is no such cloud"));
         Map<String, String> secrets = new CloudSettings(store.address().kind(), fields::text).secrets();
         clouds.checkAgain(caller.name(), store.address(), secrets, stores.samplePieces(wanted));
         stores.replaceSecrets(space, wanted, secrets, caller);

@@ -1,23 +1,17 @@
 package apidrive.api.storage;
 
-import static apidrive.common.problem.Problem.NOT_FOUND;
-
-import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.features.store.ObjectStoreSums;
-import apidrive.directory.features.store.StorageReport;
-import apidrive.directory.features.store.StoreAddress;
 import apidrive.directory.features.store.StoreKind;
 import apidrive.directory.features.store.Stores;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import apidrive.piece.cloud.CloudSettings;
-import apidrive.piece.cloud.Clouds;
+import apidrive.piece.large.ObjectStoreSetup;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
@@ -35,13 +29,14 @@ public final class ObjectStoreResource {
     private final Authenticator authenticator;
     private final Stores stores;
     private final ObjectStoreSums sums;
-    private final Clouds clouds;
+    private final ObjectStoreSetup setup;
 
-    public ObjectStoreResource(Authenticator authenticator, Stores stores, ObjectStoreSums sums, Clouds clouds) {
+    public ObjectStoreResource(Authenticator authenticator, Stores stores, ObjectStoreSums sums,
+            ObjectStoreSetup setup) {
         this.authenticator = authenticator;
         this.stores = stores;
         this.sums = sums;
-        this.clouds = clouds;
+        this.setup = setup;
     }
 
     @GET
@@ -54,7 +49,7 @@ public final class ObjectStoreResource {
     @Consumes(Format.JSON_TYPE)
     public Document save(Document body, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireCaller(request);
-        stores.saveObjectStore(tested(body, caller), caller);
+        setup.save(bucket(body), acceptsMissing(body), caller);
         return status(caller);
     }
 
@@ -63,38 +58,31 @@ public final class ObjectStoreResource {
     @Path("test")
     @Consumes(Format.JSON_TYPE)
     public void test(Document body, @Context HttpServletRequest request) {
-        tested(body, authenticator.requireCaller(request));
+        setup.test(bucket(body), acceptsMissing(body), authenticator.requireCaller(request));
     }
 
     /** Begins to move the files back to the servers. The store is forgotten when it is empty. */
     @DELETE
     public void remove(@Context HttpServletRequest request) {
-        Caller caller = authenticator.requireCaller(request);
-        stores.remove(Optional.empty(), find(caller).map(share -> share.store().id())
-                .orElseThrow(() -> NOT_FOUND.because("this drive has no object store")), caller);
+        setup.remove(authenticator.requireCaller(request));
     }
 
-    private Stores.Draft tested(Document body, Caller caller) {
-        stores.requireMayAdd(Optional.empty(), caller);
-        Fields fields = new Fields(body).only("Url", "Bucket", "Region", "AccessKey", "SecretKey", "AcceptsMissing");
-        CloudSettings settings = new CloudSettings(StoreKind.S3, fields::text);
-        UUID id = find(caller).map(share -> share.store().id()).orElseGet(UUID::randomUUID);
-        StoreAddress address = new StoreAddress(id, StoreKind.OBJECT_STORE, settings.newAddress().settings());
-        List<UUID> pieces = fields.flag("AcceptsMissing").orElse(false) ? List.of() : stores.samplePieces(id);
-        clouds.checkObjectStore(caller.name(), address, settings.secrets(), pieces);
-        return new Stores.Draft(address, "Object store", "", settings.secrets());
+    private static CloudSettings bucket(Document body) {
+        return new CloudSettings(StoreKind.S3,
+                new Fields(body).only("Url", "Bucket", "Region", "AccessKey", "SecretKey", "AcceptsMissing")::text);
+    }
+
+    private static boolean acceptsMissing(Document body) {
+        return new Fields(body).flag("AcceptsMissing").orElse(false);
     }
 
     private Document status(Caller caller) {
-        Optional<StorageReport.Share> store = find(caller);
+        Optional<Document> store = stores.shared(caller).stream().filter(share -> share.store().isObjectStore())
+                .findFirst().map(share -> StatusDocuments.store(share, caller));
         ObjectStoreSums.Total total = sums.total();
-        return new Document().with("Store", store.map(share -> StatusDocuments.store(share, caller)).orElse(null))
+        return new Document().with("Store", store.orElse(null))
                 .with("StoredBytes", total.storedBytes()).with("IncomingBytes", total.incomingBytes())
-                .with("OutgoingBytes", total.outgoingBytes()).with("OwnPolicies", total.ownPolicies());
-    }
-
-    private Optional<StorageReport.Share> find(Caller caller) {
-        return stores.shared(caller).stream()
-                .filter(share -> share.store().address().kind() == StoreKind.OBJECT_STORE).findFirst();
+                .with("OutgoingBytes", total.outgoingBytes()).with("OwnPolicies", total.ownPolicies())
+                .with("IsSetByOperator", setup.isSetByOperator());
     }
 }

@@ -1,11 +1,14 @@
 package apidrive.api.storage;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
 import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.store.Store;
 import apidrive.directory.features.store.StoreVerification;
 import apidrive.directory.features.store.Stores;
 import apidrive.http.Fields;
@@ -43,6 +46,9 @@ public final class SharedStoreResource {
     @Path("{id}")
     public void remove(@PathParam("id") String id, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireCaller(request);
+        if (stores.find(Fields.id(id)).filter(Store::isObjectStore).isPresent()) {
+            throw FORBIDDEN.because("the object store is removed on the admin page, under Settings");
+        }
         stores.remove(Optional.empty(), Fields.id(id), caller);
     }
 

@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
 final class PolicyCommand extends Subcommand {
     private static final Pattern PIECES = Pattern.compile("(\\d{1,3})\\+(\\d{1,3})");
 
-    @Parameters(paramLabel = "LOCATION", description = "servers, members (your computers), clouds, or external "
-            + "(members and clouds).")
+    @Parameters(paramLabel = "LOCATION", description = "servers, members (your computers), clouds, external "
+            + "(members and clouds), or object_store (that of the drive; it takes no options).")
     private String location;
 
     @Option(names = "--copies", paramLabel = "N", description = "Store N whole copies, 1 to 8.")

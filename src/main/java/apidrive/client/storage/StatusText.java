@@ -10,7 +10,7 @@ import apidrive.common.wire.Durations;
 
 /** Prints the status of a space and its stores for a person. */
 final class StatusText {
-    private static final String ROW = "%-8s  %-8s  %10s  %10s  %10s  %s%n";
+    private static final String ROW = "%-12s  %-8s  %10s  %10s  %10s  %s%n";
 
     private StatusText() {
     }

@@ -9,8 +9,14 @@ import java.util.Optional;
  *
  * @param allowsPrivate whether a cloud may have a private address, or use http without TLS
  * @param apps          the providers that have a client id, by their names in URLs, such as {@code dropbox}
+ * @param objectStore   the values Url, Bucket, Region, AccessKey and SecretKey; empty if no object store is set
  */
-public record CloudConfig(boolean allowsPrivate, Map<String, App> apps) {
+public record CloudConfig(boolean allowsPrivate, Map<String, App> apps, Map<String, String> objectStore) {
+    @Override
+    public String toString() {
+        return apps.toString();  // never the secret key
+    }
+
     /** The addresses of a provider. {@code CONTENT} is the API for uploads, if that has its own host. */
     public enum Endpoint { AUTHORIZE, TOKEN, API, CONTENT }
 

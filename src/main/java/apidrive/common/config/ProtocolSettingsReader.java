@@ -65,8 +65,8 @@ final class ProtocolSettingsReader {
     }
 
     HifadhiConfig hifadhi(URI url, int port) {
-        requireTogether(Setting.HIFADHI_PASSWORD, Setting.HIFADHI_SHARD_KEY);
-        requireTogether(Setting.HIFADHI_GOSSIP_INSTANCE, Setting.HIFADHI_SHARD_KEY);
+        values.requireTogether(Setting.HIFADHI_PASSWORD, Setting.HIFADHI_SHARD_KEY);
+        values.requireTogether(Setting.HIFADHI_GOSSIP_INSTANCE, Setting.HIFADHI_SHARD_KEY);
         return new HifadhiConfig(
                 values.optionalText(Setting.HIFADHI_INSTANCE_NAME, HifadhiConfig::isInstanceName,
                         "must be 1 to 128 characters, without @ and slashes"),
@@ -101,16 +101,10 @@ final class ProtocolSettingsReader {
         List<String> buckets = values.list(Setting.S3_BUCKETS);
         buckets.stream().filter(bucket -> !BucketName.isHostName(bucket))
                 .forEach(bucket -> values.addError(name(Setting.S3_BUCKETS) + ": " + bucket + ": " + BucketName.RULE));
-        requireTogether(Setting.S3_ACCESS_KEY, Setting.S3_SECRET_KEY);
-        requireTogether(Setting.S3_SECRET_KEY, Setting.S3_ACCESS_KEY);
-        requireTogether(Setting.S3_BUCKETS, Setting.S3_ACCESS_KEY);
+        values.requireTogether(Setting.S3_ACCESS_KEY, Setting.S3_SECRET_KEY);
+        values.requireTogether(Setting.S3_SECRET_KEY, Setting.S3_ACCESS_KEY);
+        values.requireTogether(Setting.S3_BUCKETS, Setting.S3_ACCESS_KEY);
         return id.flatMap(known -> secret.map(text -> new S3Key(known, text, buckets)));
-    }
-
-    private void requireTogether(Setting setting, Setting needed) {
-        if (!values.text(setting).isEmpty() && values.text(needed).isEmpty()) {
-            values.addError(name(setting) + " needs " + name(needed));
-        }
     }
 
     private Optional<SharedKey> headerKey(Setting setting) {

@@ -114,6 +114,13 @@ public enum Setting implements SettingName {
     S3_SECRET_KEY("", "Secret of that key: 8 to 128 characters, and long and random if strangers can reach the node"),
     S3_BUCKETS("", "Buckets to create for that key, comma-separated"),
 
+    OBJECT_STORE_URL("", "S3 server for the private files of 1 MiB or more, the same on all full nodes; empty: as "
+            + "chosen on the admin page, or as last set"),
+    OBJECT_STORE_BUCKET("", "Bucket there, for this drive alone; empty: OBJECT_STORE_URL is the bucket's address"),
+    OBJECT_STORE_REGION("us-east-1", "Region of that bucket"),
+    OBJECT_STORE_ACCESS_KEY("", "Id of an access key for that bucket"),
+    OBJECT_STORE_SECRET_KEY("", "Secret of that key"),
+
     STORE_REPAIR_DELAY("12h", "How long a desktop member or cloud may be unreachable before its pieces are rebuilt "
             + "in other stores, 1s to 30d"),
     MEMBER_TLS_PORT("", "Port to which desktop members connect with TLS, usually 8766; empty: none"),
@@ -186,7 +193,7 @@ public enum Setting implements SettingName {
 
     /** Whether the value must not be shown. */
     public boolean isSecret() {
-        return this == HIFADHI_SHARD_KEY || this == HIFADHI_PASSWORD || this == S3_SECRET_KEY
+        return this == HIFADHI_SHARD_KEY || this == HIFADHI_PASSWORD || name().endsWith("_SECRET_KEY")
                 || name().endsWith("_CLIENT_SECRET");
     }
 }

@@ -16,6 +16,7 @@ public enum SettingGroup {
     NETWORK("Network", Setting.PUBLIC_URL, Setting.PARTITIONS),
     LIMITS("Limits", Setting.OBJECT_BYTES, Setting.LIFETIME),
     PROTOCOLS("Protocols and S3", Setting.PROTOCOLS, Setting.S3_BUCKETS),
+    OBJECT_STORE("Object store", Setting.OBJECT_STORE_URL, Setting.OBJECT_STORE_SECRET_KEY),
     STORES("Desktops and clouds as stores", Setting.STORE_REPAIR_DELAY, Setting.ALLOW_PRIVATE_CLOUDS),
 
     CONSUMER_CLOUDS("Consumer clouds", Setting.DROPBOX_CLIENT_ID, Setting.BOX_URLS,

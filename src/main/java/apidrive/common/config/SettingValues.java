@@ -50,6 +50,13 @@ final class SettingValues {
         errors.add(error);
     }
 
+    /** Adds an error if {@code setting} is set, but {@code needed} is not. */
+    void requireTogether(Setting setting, Setting needed) {
+        if (!text(setting).isEmpty() && text(needed).isEmpty()) {
+            addError(name(setting) + " needs " + name(needed));
+        }
+    }
+
     /** Throws a {@link ConfigException} that lists all errors, if there are any. */
     void requireValid() {
         if (!errors.isEmpty()) {

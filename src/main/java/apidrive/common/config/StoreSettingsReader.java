@@ -32,7 +32,7 @@ final class StoreSettingsReader {
                 .ifPresent(app -> apps.put("onedrive", app));
         app(GOOGLE_CLIENT_ID, GOOGLE_CLIENT_SECRET, GOOGLE_URLS, "").ifPresent(app -> apps.put("google", app));
         app(BOX_CLIENT_ID, BOX_CLIENT_SECRET, BOX_URLS, "").ifPresent(app -> apps.put("box", app));
-        return new CloudConfig(values.flag(ALLOW_PRIVATE_CLOUDS), Map.copyOf(apps));
+        return new CloudConfig(values.flag(ALLOW_PRIVATE_CLOUDS), Map.copyOf(apps), objectStore());
     }
 
     DesktopConfig members(URI url) {
@@ -42,6 +42,21 @@ final class StoreSettingsReader {
         return new DesktopConfig(values.text(MEMBER_HOST), values.optionalPort(MEMBER_PORT),
                 values.optionalPort(MEMBER_TLS_PORT), urls,
                 Optional.ofNullable(url).filter(set -> !values.text(URL).isEmpty()).map(URI::getHost));
+    }
+
+    private Map<String, String> objectStore() {
+        values.requireTogether(OBJECT_STORE_BUCKET, OBJECT_STORE_URL);
+        for (Setting key : List.of(OBJECT_STORE_ACCESS_KEY, OBJECT_STORE_SECRET_KEY)) {
+            values.requireTogether(key, OBJECT_STORE_URL);
+            values.requireTogether(OBJECT_STORE_URL, key);
+        }
+        String url = values.text(OBJECT_STORE_URL);
+        if (!url.isEmpty() && httpUrl(url).isEmpty()) {
+            values.addError(name(OBJECT_STORE_URL) + " " + SettingValues.HTTP_URL_RULE);  // it may contain a secret
+        }
+        return url.isEmpty() ? Map.of() : Map.of("Url", url, "Bucket", values.text(OBJECT_STORE_BUCKET),
+                "Region", values.text(OBJECT_STORE_REGION), "AccessKey", values.text(OBJECT_STORE_ACCESS_KEY),
+                "SecretKey", values.text(OBJECT_STORE_SECRET_KEY));
     }
 
     private Optional<CloudConfig.App> app(Setting id, Setting secret, Setting urls, String scope) {

@@ -16,6 +16,7 @@ public enum Topic {
     RESTORED_FILES(Scope.DIRECTORY, "the restored files", "restored files incomplete"),
     COPIES(Scope.SERVER, "the copies of chunks", "copies missing"),
     DIRECTORY_SERVER(Scope.SERVER, "the copy of the directory", "a copy of the names does not work"),
+    OBJECT_STORE(Scope.DIRECTORY, "the object store", "object store failing"),
     SERVER_PIECES(Scope.DIRECTORY, "the pieces on servers", "pieces missing on servers"),
     PIECES(Scope.DIRECTORY, "the pieces in stores", "pieces missing"),
     STORES(Scope.DIRECTORY, "the stores", "store failing"),

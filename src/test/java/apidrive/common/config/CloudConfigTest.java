@@ -32,6 +32,21 @@ class CloudConfigTest {
                 .hasMessageContainingAll("must be set together", "APIDRIVE_GOOGLE_URLS must list");
     }
 
+    @Test
+    void shows_no_secret_of_the_object_store() {
+        NodeConfig config = read(Map.of("APIDRIVE_OBJECT_STORE_URL", "https://s3.example.org",
+                "APIDRIVE_OBJECT_STORE_ACCESS_KEY", "a", "APIDRIVE_OBJECT_STORE_SECRET_KEY", "hidden"));
+
+        assertThat(config + config.settings().redactedText(Setting.OBJECT_STORE_SECRET_KEY)).doesNotContain("hidden");
+    }
+
+    @Test
+    void refuses_an_object_store_with_its_keys_in_the_url() {
+        assertThatThrownBy(() -> read(Map.of("APIDRIVE_OBJECT_STORE_URL", "https://a:hidden@s3.example.org")))
+                .hasMessageContainingAll("needs APIDRIVE_OBJECT_STORE_SECRET_KEY", "no user")
+                .hasMessageNotContaining("hidden");
+    }
+
     private static NodeConfig read(Map<String, String> environment) {
         return ConfigReader.read(Settings.of(new Properties(), environment));
     }

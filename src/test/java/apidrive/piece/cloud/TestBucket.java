@@ -40,6 +40,13 @@ public final class TestBucket implements AutoCloseable {
                 "AccessKey", s3.key().accessKeyId(), "SecretKey", s3.key().secretAccessKey());
     }
 
+    /** Returns the settings that make the bucket the object store of a node's drive. */
+    public Map<String, String> objectStoreSettings() {
+        return Map.of("object-store-url", url(), "object-store-bucket", name,
+                "object-store-access-key", s3.key().accessKeyId(),
+                "object-store-secret-key", s3.key().secretAccessKey());
+    }
+
     /** Returns the members of a request that adds this bucket. {@code others} add or replace members. */
     public Object[] request(Object... others) {
         return Stream.concat(Stream.of("Kind", "s3", "Url", url(), "Bucket", name, "AccessKey", s3.key().accessKeyId(),

@@ -37,6 +37,10 @@ public record Store(StoreAddress address, Optional<Integer> space, String name, 
         return space.map(String::valueOf).orElse(id().toString());
     }
 
+    public boolean isObjectStore() {
+        return address.kind() == StoreKind.OBJECT_STORE;
+    }
+
     /** Whether the store is meant to keep pieces. */
     public boolean isUsable() {
         return !isDraining;

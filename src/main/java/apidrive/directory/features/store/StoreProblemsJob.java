@@ -24,11 +24,11 @@ public final class StoreProblemsJob implements SleepingJob {
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
     private static final int PAUSE_FACTOR = 20;  // the job runs at most 5 % of the time
     private static final int NAMED_STORES = 3;
-    /** A server without pieces is left out: the network reports that it is down. */
+    /** A server without pieces and the object store are left out: other checks report that they are down. */
     private static final String FAILING = """
             SELECT store.name, space.name, error
               FROM directory.store LEFT JOIN directory.space USING (space)
-             WHERE failing_since IS NOT NULL
+             WHERE failing_since IS NOT NULL AND kind <> 'object_store'
                AND (kind <> 'server' AND NOT is_draining
                     OR EXISTS (SELECT FROM directory.piece WHERE piece.store = store.store))
              ORDER BY failing_since, store""";
