@@ -1,6 +1,6 @@
 // The overview: the state of the drive in one line, what needs attention, then servers, spaces and activity.
 
-import { unreachable } from '../../shared/http.js';
+import { drive, send, unreachable } from '../../shared/http.js';
 import * as api from '../api.js';
 import { isStorageServer, lacksDirectory, withCommands } from '../directory.js';
 import { el } from '../dom.js';
@@ -12,6 +12,7 @@ import { fetchServers } from './servers/members.js';
 import { backupLine } from './overview/backup.js';
 import { activityCard, serversCard, spacesCard } from './overview/cards.js';
 import { masterKeyCard } from './overview/master-key.js';
+import { objectStoreLine } from './overview/object-store.js';
 import { checksCard, problemItem, problemsOf, unchecked } from './overview/problems.js';
 import { tasksOf } from './overview/tasks.js';
 
@@ -34,6 +35,7 @@ const SOURCES = {
   masterKey: { interval: SELDOM, read: () => api.get('master-key') },
   changes: { interval: SELDOM, read: async () => (await api.get('changes?limit=4')).Entries },
   backup: { interval: SELDOM, read: () => api.get('backup-plan') },
+  objectStore: { interval: SELDOM, read: () => send('GET', drive('storage/object-store')) },
 };
 
 /** @typedef {Record<string, any>} Answers The latest answer of each source, unless it failed. */
@@ -77,6 +79,7 @@ export const overview = {
           : el('ul', { class: 'problems', 'data-key': 'problems', 'aria-label': 'Needs attention' },
             problems.map((problem) => problemItem(problem, tools))),
         known.masterKey ? masterKeyCard(known.masterKey, tools) : null,
+        known.objectStore ? objectStoreLine(known.objectStore) : null,
         known.backup ? backupLine(known.backup) : null,
         known.servers ? serversCard(known.servers, known.directory, tools) : null,
         el('div', { class: 'grid wide', 'data-key': 'more' }, known.spaces && spacesCard(known.spaces, known.storage),

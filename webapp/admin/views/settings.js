@@ -3,6 +3,7 @@
 import { ldap } from './settings/ldap.js';
 import { links } from './settings/links.js';
 import { mail } from './settings/mail.js';
+import { objectStore } from './settings/object-store.js';
 import { rules } from './settings/rules.js';
 import { search } from './settings/search.js';
 import { secondFactor } from './settings/second-factor.js';
@@ -21,6 +22,7 @@ export const settings = {
     ldap,
     'second-factor': secondFactor,
     mail,
+    'object-store': objectStore,
     tokens,
     server,
   },

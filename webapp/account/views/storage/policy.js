@@ -5,11 +5,14 @@ import { count, plural } from '../../../shared/format.js';
 import { button, field, form, openDialog, option, submit, valuesOf } from '../../../shared/forms.js';
 import { send } from '../../../shared/http.js';
 
+const OBJECT_STORE = 'object_store';
+const isExternal = (kind) => !['server', OBJECT_STORE].includes(kind);
 const LOCATIONS = {
+  [OBJECT_STORE]: { label: 'In the object store of this drive', includes: (kind) => kind === OBJECT_STORE },
   servers: { label: 'On the servers of this drive', noun: 'server', includes: (kind) => kind === 'server' },
   members: { label: 'On my computers', noun: 'computer', includes: (kind) => kind === 'member' },
-  clouds: { label: 'In my cloud storage', noun: 'cloud', includes: (kind) => !['server', 'member'].includes(kind) },
-  external: { label: 'On my computers and in my cloud storage', noun: 'place', includes: (kind) => kind !== 'server' },
+  clouds: { label: 'In my cloud storage', noun: 'cloud', includes: (kind) => isExternal(kind) && kind !== 'member' },
+  external: { label: 'On my computers and in my cloud storage', noun: 'place', includes: isExternal },
 };
 const MAX_DATA = 16;
 const MAX_PARITY = 7;
@@ -23,24 +26,28 @@ export const usableStores = (stores, location) =>
 export function choosePolicy({ Policy: policy, Stores: stores }, url, refresh) {
   const dialog = openDialog('Choose where files go');
   const isCoded = policy.DataPieces > 1;
+  const locations = Object.entries(LOCATIONS)
+    .filter(([value]) => value !== OBJECT_STORE || usableStores(stores, value) > 0);
+  const hasCopies = !isCoded && policy.Location !== OBJECT_STORE;
   const copies = el('div', { class: 'columns' },
-    number('Copies', 'copies', isCoded ? 3 : policy.ParityPieces + 1, 1, MAX_PARITY + 1));
+    number('Copies', 'copies', hasCopies ? policy.ParityPieces + 1 : 3, 1, MAX_PARITY + 1));
   const pieces = el('div', { class: 'columns' },
     number('Pieces', 'data', isCoded ? policy.DataPieces : 4, 2, MAX_DATA),
     number('Spare pieces', 'parity', isCoded ? policy.ParityPieces : 2, 0, MAX_PARITY));
+  const how = el('fieldset', {}, el('legend', {}, 'How'),
+    option('Whole copies', { type: 'radio', name: 'how', value: 'copies', checked: !isCoded }),
+    option('Pieces with spares', { type: 'radio', name: 'how', value: 'pieces', checked: isCoded },
+      'Erasure coding: as safe in less space, but needs more places'));
   const outcome = el('div', { class: 'outcome', role: 'status' });
   const element = form([
-    el('fieldset', {}, el('legend', {}, 'Where'), Object.entries(LOCATIONS).map(([value, { label, noun }]) =>
+    el('fieldset', {}, el('legend', {}, 'Where'), locations.map(([value, { label }]) =>
       option(
         label,
         { type: 'radio', name: 'location', value, checked: value === policy.Location },
-        usableStores(stores, value) > 0 ? plural(usableStores(stores, value), noun) : 'None added yet',
+        hintOf(value, usableStores(stores, value)),
       )
     )),
-    el('fieldset', {}, el('legend', {}, 'How'),
-      option('Whole copies', { type: 'radio', name: 'how', value: 'copies', checked: !isCoded }),
-      option('Pieces with spares', { type: 'radio', name: 'how', value: 'pieces', checked: isCoded },
-        'Erasure coding: as safe in less space, but needs more places')),
+    how,
     copies,
     pieces,
     outcome,
@@ -52,9 +59,9 @@ export function choosePolicy({ Policy: policy, Stores: stores }, url, refresh) {
     await refresh();
   });
   const update = () => {
-    const wantsPieces = valuesOf(element).how === 'pieces';
-    reveal(copies, !wantsPieces);
-    reveal(pieces, wantsPieces);
+    reveal(how, valuesOf(element).location !== OBJECT_STORE);
+    reveal(copies, valuesOf(element).how === 'copies');
+    reveal(pieces, valuesOf(element).how === 'pieces');
     outcome.replaceChildren(...element.checkValidity()
       ? explain(layoutOf(valuesOf(element)), stores)
       : []);
@@ -63,6 +70,13 @@ export function choosePolicy({ Policy: policy, Stores: stores }, url, refresh) {
   update();
   dialog.show(element);
   find(element, ':checked').focus();
+}
+
+function hintOf(location, usable) {
+  if (location === OBJECT_STORE) {
+    return 'The choice of your administrator';
+  }
+  return usable > 0 ? plural(usable, LOCATIONS[location].noun) : 'None added yet';
 }
 
 const number = (label, name, value, min, max) =>
@@ -77,7 +91,7 @@ function reveal(fields, isShown) {
 }
 
 /** @param {Record<string, string>} values */
-const layoutOf = ({ location, how, copies, data, parity }) => ({
+const layoutOf = ({ location, how, copies = '1', data, parity }) => ({
   Location: location,
   DataPieces: how === 'pieces' ? Number(data) : 1,
   ParityPieces: how === 'pieces' ? Number(parity) : Number(copies) - 1,
@@ -85,6 +99,9 @@ const layoutOf = ({ location, how, copies, data, parity }) => ({
 
 /** Says what a layout costs, which losses it survives, and whether there are enough stores for it. */
 function explain({ Location: location, DataPieces: data, ParityPieces: parity }, stores) {
+  if (location === OBJECT_STORE) {
+    return [el('p', {}, 'Files of 1 MiB or more are as safe as that store. Smaller ones stay on the servers.')];
+  }
   const { noun } = LOCATIONS[location];
   const usable = usableStores(stores, location);
   const isChunks = location === 'servers' && data === 1; // a network with too few servers keeps a copy on each

@@ -51,7 +51,7 @@ export function sharedStores(providers) {
       el('div', {}, el('h2', {}, 'Shared storage'),
         el('p', {}, 'Storage that every account and group may use. Only administrators manage it.')),
       button('Add shared storage', () => addStore({ ...owner, refresh }))),
-    storeList(stores, { ...owner, refresh }),
+    storeList(stores.filter(({ Kind }) => Kind !== 'object_store'), { ...owner, refresh }), // the admin page has that
   ]);
 }
 

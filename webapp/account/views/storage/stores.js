@@ -10,6 +10,7 @@ import { usableStores } from './policy.js';
 
 const KINDS = {
   member: ['screen', 'Computer'],
+  object_store: ['bucket', 'For large files'],
   s3: ['bucket', 'S3 bucket'],
   webdav: ['globe', 'WebDAV server'],
   dropbox: ['cloud', 'Dropbox'],

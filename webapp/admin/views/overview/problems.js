@@ -89,6 +89,7 @@ function actionsOf({ here, repair, servers = [] }, tools) {
     membership: [here && here.State !== 'active' ? activate : SERVERS],
     database: [['Show database', '#diagnostics/database']],
     backup: [['Show backups', '#backups']],
+    'object-store': [['Show object store', '#settings/object-store']],
     mail: [['Test e-mail', '#settings/mail']],
     ldap: [['Show LDAP', '#settings/ldap']],
   };

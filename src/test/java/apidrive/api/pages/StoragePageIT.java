@@ -110,6 +110,29 @@ class StoragePageIT {
     }
 
     @Test
+    void a_person_leaves_the_object_store_and_returns_to_it() {
+        try (TestNode other = TestNode.start(); TestBucket large = new TestBucket(node)) {
+            large.useAsObjectStore(other);
+            invite(administrator(other), "ada").put(FILES + "ada/film.mp4", random(2_400_000)).ok();
+            signIn(other, "ada");
+            browser.awaitText("Files of 1 MiB or more are in the object store");
+            browser.assertFitsAndIsAccessible("storage-object-store");
+
+            browser.click("Choose where files go: My files");
+            browser.assertFitsAndIsAccessible("storage-object-store-policy");
+            browser.clickOn("[value=servers]");
+            browser.click("Save");
+            browser.awaitText("Files are stored as 1 copy on this server.");
+
+            browser.click("Choose where files go: My files");
+            browser.clickOn("[value=object_store]");
+            browser.click("Save");
+            browser.awaitText("Files of 1 MiB or more are in the object store");
+            browser.open(node.uri("/"));  // the page must not poll a node that has stopped
+        }
+    }
+
+    @Test
     void a_person_adds_a_webhook_sees_it_fail_and_retries() {
         TestClient admin = administrator(node);
         TestClient noor = invite(admin, "noor");
@@ -149,9 +172,13 @@ class StoragePageIT {
     }
 
     private static void signIn(String name) {
+        signIn(node, name);
+    }
+
+    private static void signIn(TestNode server, String name) {
         browser.size(1280, 900);
         browser.driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
-        browser.clearLogsAndOpen(node.uri("/account/#storage"));
+        browser.clearLogsAndOpen(server.uri("/account/#storage"));
         browser.type("name", name, Keys.TAB, PASSWORD, Keys.ENTER);
     }
 
