@@ -57,6 +57,9 @@ record AdminPictures(Page page, Stage stage) {
                 "Name", "Bucket in Frankfurt", "Url", "https://s3.eu-central-1.amazonaws.com", "Bucket",
                 "example-drive", "Region", "eu-central-1", "AccessKey", "AKIAIOSFODNN7EXAMPLE", "SecretKey", SECRET)
                 .dialog());
+        pictures.put("administer-object-store", () -> admin("settings/object-store").fill(
+                "Url", "https://s3.eu-central-1.amazonaws.com", "Bucket", "example-drive", "Region", "eu-central-1",
+                "AccessKey", "AKIAIOSFODNN7EXAMPLE", "SecretKey", SECRET).size(1100, 700).window());
         pictures.put("administer-desktops", () -> storage().click("Add storage").click("A computer")
                 .see("Run these commands").dialog());
         pictures.put("administer-backup", () -> admin("backups").click("Set up backups").fill(
