@@ -1,7 +1,5 @@
 package apidrive.backup.restore;
 
-import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -87,7 +85,7 @@ public final class Export {
     }
 
     /**
-     * Exports from the directory and the database of the node in the settings; returns whether all is there.
+     * Exports from the directory, the object store and the node in the settings; returns whether all is there.
      *
      * @param others the JDBC URLs or data folders of further nodes
      */
@@ -101,9 +99,10 @@ public final class Export {
             SpaceTree tree = tree(directory);
             NodeDatabases stored = new NodeDatabases(nodes, tree.directory());
             PieceTables tables = PieceTables.of(directory, config);
-            LargePieces large = new LargePieces(tables.pieces(), tables.deletions(), address -> {
-                throw STORE_UNAVAILABLE.because("the file is in the object store");
-            }, threads, InstantSource.system());
+            ObjectStoreAccess objectStore = new ObjectStoreAccess(config, directory);
+            cleanups.push(objectStore::close);
+            LargePieces large = new LargePieces(tables.pieces(), tables.deletions(), objectStore, threads,
+                    InstantSource.system(), true);
             PieceReader pieces = new PieceReader(tables.sets(), tables.pieces(),
                     new StripeReader(tables.pieces(), stored, InstantSource.system()), large, root -> false, threads);
             return new SpaceExport(tree, new ObjectReader(stored, null, READ_AHEAD, threads),

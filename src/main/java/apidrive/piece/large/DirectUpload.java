@@ -32,7 +32,7 @@ public final class DirectUpload implements AutoCloseable {
 
     /** {@code onRenewal} runs twice a minute while bytes arrive. */
     public DirectUpload(LargePieces large, Store store, Runnable onRenewal) {
-        LargePieces.requireWorking(store);
+        large.requireWorking(store);
         this.large = large;
         this.store = store;
         this.onRenewal = onRenewal;

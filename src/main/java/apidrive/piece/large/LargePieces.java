@@ -19,13 +19,19 @@ import org.slf4j.LoggerFactory;
 /**
  * What the readers and writers of large pieces share. Thread-safe.
  *
- * @param executor sends the parts of uploads; each upload gives it a few tasks at a time
+ * @param executor   sends the parts of uploads; each upload gives it a few tasks at a time
+ * @param isReadOnly for an export: reads record no damage, and ignore an outage that stopped nodes have recorded
  */
 public record LargePieces(Pieces pieces, PieceDeletions deletions, LargeStore.Connector stores, Executor executor,
-        InstantSource clock) {
+        InstantSource clock, boolean isReadOnly) {
 
     private static final Logger LOG = LoggerFactory.getLogger(LargePieces.class);
     private static final Duration RETRY = Duration.ofSeconds(5);
+
+    public LargePieces(Pieces pieces, PieceDeletions deletions, LargeStore.Connector stores, Executor executor,
+            InstantSource clock) {
+        this(pieces, deletions, stores, executor, clock, false);
+    }
 
     /**
      * Reads one random block of a piece, or all blocks if it is marked as damaged, and records the result. Returns
@@ -55,12 +61,14 @@ public record LargePieces(Pieces pieces, PieceDeletions deletions, LargeStore.Co
         if (!piece.isDamaged()) {
             LOG.error("the object store has lost or changed a piece store={} key={}", place.store().id(), place.key());
         }
-        pieces.recordCheck(place, false, clock.instant());
+        if (!isReadOnly) {
+            pieces.recordCheck(place, false, clock.instant());
+        }
     }
 
     /** Fails at once during an outage. Requests that wait for the store would take the places of all others. */
-    static void requireWorking(Store store) {
-        if (store.failure().isPresent()) {
+    void requireWorking(Store store) {
+        if (store.failure().isPresent() && !isReadOnly) {
             throw unavailable(null);
         }
     }

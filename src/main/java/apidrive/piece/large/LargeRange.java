@@ -79,7 +79,7 @@ public final class LargeRange {
         int stripe = (int) (position / set.stripeBytes());
         pieceStart = (long) stripe * set.stripeBytes();
         piece = large.pieces().require(set, stripe).pieces().get(0);
-        LargePieces.requireWorking(piece.place().orElseThrow().store());
+        large.requireWorking(piece.place().orElseThrow().store());
         blocks = large.openBlocks(piece, (int) (position - pieceStart), (int) Math.min(piece.size(), to - pieceStart));
     }
 }
