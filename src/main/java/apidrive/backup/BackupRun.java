@@ -67,7 +67,7 @@ public final class BackupRun implements Closeable {
         target.store(drafts.resolve(Snapshot.DUMP), point.name(RestorePoint.DUMP));
         target.store(drafts.resolve(Snapshot.FILE_INDEX), point.name(RestorePoint.FILE_INDEX));
         point.finish(new RestorePoint.Summary(snapshot.time(), snapshot.directory(), dump, segments, counts.bytes,
-                Slots.needed(counts.room), counts.missing));
+                Slots.needed(counts.room), Slots.needed(counts.room - counts.objectStoreRoom), counts.missing));
         for (RestorePoint other : earlier) {
             if (!other.isFinished()) {
                 other.delete();

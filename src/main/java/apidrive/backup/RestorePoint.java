@@ -41,10 +41,11 @@ public record RestorePoint(BackupTarget target, int number, Set<String> files) {
      * @param dump      the SHA-256 of the dump
      * @param segments  the entries in the index
      * @param slots     the slots that one copy of all chunks needs, at most
+     * @param slotsWithObjectStore the same without the items in the object store
      * @param missing   the contents, parts, objects and uploads that the drive could not read
      */
     public record Summary(Instant time, String directory, Digest dump, long segments, long bytes, long slots,
-            long missing) {
+            long slotsWithObjectStore, long missing) {
     }
 
     /** Returns the name that a file of this point has in the target. */
@@ -70,10 +71,11 @@ public record RestorePoint(BackupTarget target, int number, Set<String> files) {
             if (json.number("Format").orElseThrow() != Snapshot.FORMAT) {
                 throw new IOException(describe(SUMMARY) + " has a newer format. Use the build that wrote it.");
             }
+            long slots = json.number("Slots").orElseThrow();
             return Optional.of(new Summary(Instant.parse(json.text("Time").orElseThrow()),
                     json.text("Directory").orElseThrow(), json.text("DumpSha256").flatMap(Digest::parse).orElseThrow(),
                     json.number("Segments").orElseThrow(), json.number("Bytes").orElseThrow(),
-                    json.number("Slots").orElseThrow(), json.number("Missing").orElseThrow()));
+                    slots, json.number("SlotsWithObjectStore").orElse(slots), json.number("Missing").orElseThrow()));
         } catch (ProblemException | NoSuchElementException | DateTimeException e) {
             throw new IOException(describe(SUMMARY) + " is damaged. Use another restore point, and remove this one "
                     + "with backup --drop " + number + ".", e);
@@ -138,7 +140,8 @@ public record RestorePoint(BackupTarget target, int number, Set<String> files) {
         Files.write(draft, Format.JSON.write(new Document().with("Format", Snapshot.FORMAT)
                 .with("Time", summary.time().toString()).with("Directory", summary.directory())
                 .with("DumpSha256", summary.dump().toString()).with("Segments", summary.segments())
-                .with("Bytes", summary.bytes()).with("Slots", summary.slots()).with("Missing", summary.missing())));
+                .with("Bytes", summary.bytes()).with("Slots", summary.slots()).with("Missing", summary.missing())
+                .with("SlotsWithObjectStore", summary.slotsWithObjectStore())));
         target.store(draft, name(SUMMARY));
         requireMarker();
     }

@@ -31,6 +31,7 @@ final class SegmentCopier {
         volatile long bytes;
         long copiedBytes;
         long room;  // bytes of a node's capacity
+        long objectStoreRoom;  // the part of it for items in the object store
         long items;
         long missing;
         long blocked;
@@ -83,7 +84,9 @@ final class SegmentCopier {
                 others.submit(() -> find(first.item(), number));
             }
             others.drain();
-            counts.room += ObjectWriter.room(first.itemBytes());
+            long room = ObjectWriter.room(first.itemBytes());
+            counts.room += room;
+            counts.objectStoreRoom += first.item().isInObjectStore() ? room : 0;
         } catch (ProblemException e) {
             String name = source.describe(first.item());
             if (e.problem() == Problem.CHUNK_BLOCKED) {

@@ -195,7 +195,7 @@ class ScheduleIT {
                     "APIDRIVE_MASTER_KEY_FILE", TestNode.MASTER_KEY_FILE.toString(),
                     "APIDRIVE_JDBC_URL", copy.jdbcUrl(), "APIDRIVE_JDBC_USER", TestDatabase.RUNNER,
                     "APIDRIVE_JDBC_OWNER", TestDatabase.OWNER)));
-            BackupRestore.Plan plan = new BackupRestore.Plan(bucket, Optional.empty(), 1, false, false);
+            BackupRestore.Plan plan = new BackupRestore.Plan(bucket, Optional.empty(), 1, false, false, false);
             assertThat(new BackupRestore(config, plan, SILENT).run()).isEqualTo(ExitCode.DONE);
             assertThat(copy.texts("SELECT maker FROM directory.backup_plan")).containsExactly("command");
         }

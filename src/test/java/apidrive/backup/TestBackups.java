@@ -47,7 +47,7 @@ public final class TestBackups {
     }
 
     /** Saves a schedule for which it is now about noon, far from its time, and waits for its first backup. */
-    static void schedule(TestClient admin, Document target) {
+    public static void schedule(TestClient admin, Document target) {
         admin.ok("PUT", "backup-plan", "Maker", "schedule", "Target", target, "Time", "00:00", "Daily", 2, "Weekly", 0,
                 "Monthly", 0, "Zone", ZoneOffset.ofHours(12 - LocalTime.now(ZoneOffset.UTC).getHour()).getId());
         awaitBackup(admin);

@@ -31,9 +31,13 @@ final class RestoreBackupCommand extends NodeCommand {
             + "nodes. The first run loads the directory; start the nodes, and run the command again.")
     private int nodes = 1;
 
-    @Option(names = "--rehearsal", description = "Forget the drive's clouds and desktop members. Use it while the "
-            + "real drive still runs: otherwise the copy deletes the pieces that the real drive has there.")
+    @Option(names = "--rehearsal", description = "Forget the drive's object store, clouds and desktop members. Use it "
+            + "while the real drive still runs: otherwise the copy deletes the pieces that the real drive has there.")
     private boolean isRehearsal;
+
+    @Option(names = "--onto-servers", description = "Forget the drive's object store, and restore its files onto the "
+            + "servers, which need the slots for them.")
+    private boolean isOntoServers;
 
     @Option(names = "--accept-missing", description = "Open the drive even if the backup lacks the bytes of files.")
     private boolean acceptsMissing;
@@ -44,6 +48,6 @@ final class RestoreBackupCommand extends NodeCommand {
             throw new CommandFailure(ExitCode.USAGE, "--nodes is at least 1");
         }
         return new BackupRestore(ConfigReader.ofProcess(), new BackupRestore.Plan(BackupLocation.ofArgument(backup),
-                Optional.ofNullable(point), nodes, isRehearsal, acceptsMissing), console).run();
+                Optional.ofNullable(point), nodes, isRehearsal, isOntoServers, acceptsMissing), console).run();
     }
 }

@@ -2,9 +2,13 @@ package apidrive.backup.restore;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import javax.sql.DataSource;
 
 import apidrive.backup.Console;
@@ -17,6 +21,8 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.TemporaryFiles;
+import apidrive.common.job.Threads;
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
@@ -25,13 +31,17 @@ import apidrive.directory.dumps.Dump;
 import apidrive.directory.dumps.DumpRestore;
 import apidrive.directory.dumps.catalog.BackupCatalog;
 import apidrive.directory.dumps.catalog.RestoreRows;
+import apidrive.directory.features.store.Store;
 import apidrive.directory.files.content.Contents;
+import apidrive.piece.PieceTables;
+import apidrive.piece.large.LargePieces;
 import apidrive.postgres.database.DirectoryLocation;
 import apidrive.postgres.database.NodeDatabase;
 
 /**
- * Builds a new drive from a restore point: first the directory, then the chunks. The drive stays closed in between,
- * so each step can be repeated after a crash. Errors for the operator are {@link CommandFailure}s.
+ * Builds a new drive from a restore point: first the directory, then the pieces that the object store lacks, then the
+ * chunks. The drive stays closed in between, so each step can be repeated after a crash. Errors for the operator are
+ * {@link CommandFailure}s.
  */
 public final class BackupRestore {
     private static final String NODE_IS_USED = """
@@ -45,10 +55,14 @@ public final class BackupRestore {
      * @param point          the number of the restore point; empty for the newest
      * @param nodes          1 to fill the node's own database; more to fill a running network of this many nodes
      * @param isRehearsal    whether the drive of the backup still runs, so that its stores must be left alone
+     * @param isOntoServers  whether to forget the object store and restore its files as chunks; a rehearsal does so
      * @param acceptsMissing whether to open the drive even if the backup lacks some bytes
      */
     public record Plan(BackupLocation from, Optional<Integer> point, int nodes, boolean isRehearsal,
-            boolean acceptsMissing) {
+            boolean isOntoServers, boolean acceptsMissing) {
+        boolean usesObjectStore() {
+            return !isRehearsal && !isOntoServers;
+        }
     }
 
     private final NodeConfig config;
@@ -65,20 +79,27 @@ public final class BackupRestore {
     public int run() throws IOException, InterruptedException {
         try (BackupTarget backup = plan.from().open(); PointReader point = new PointReader(backup, plan.point())) {
             Dump dump = point.dump(config);
-            requireSlots(point.summary().slots());
+            requireSlots(slots(point));
             try (NodeDatabase node = NodeDatabase.joinOrCreate(config)) {
-                Optional<RestoreRows.Unfinished> begun = findBegun(node, point);
-                if (begun.isEmpty()) {
+                boolean isNew = findBegun(node, point).isEmpty();
+                if (isNew) {
                     loadDirectory(node, dump, point);
                 }
-                if (begun.isEmpty() && plan.nodes() > 1) {
+                if (!plan.usesObjectStore()) {
+                    new RestoreRows(node.directory().database()).forgetObjectStore();
+                }
+                if (isNew && plan.nodes() > 1) {
                     console.print("The directory is loaded. Start this node, let " + (plan.nodes() - 1) + " more join "
                             + "it with its key files, and run the same command again.");
                     return ExitCode.INCOMPLETE;
                 }
-                return restoreChunks(node, point, begun.map(RestoreRows.Unfinished::items).orElse(0L));
+                return restoreBytes(node, point);
             }
         }
+    }
+
+    private long slots(PointReader point) {
+        return plan.usesObjectStore() ? point.summary().slotsWithObjectStore() : point.summary().slots();
     }
 
     /** Takes the other nodes to be as large as this one; their real size is checked when they run. */
@@ -134,23 +155,48 @@ public final class BackupRestore {
         }
     }
 
-    private int restoreChunks(NodeDatabase node, PointReader point, long done)
-            throws IOException, InterruptedException {
+    /** Returns the pins of the items that neither the object store nor the backup has. */
+    private Set<UUID> restorePieces(Database directory, PointReader point) throws IOException {
+        PieceTables tables = PieceTables.of(directory, config);
+        Optional<Store> store = tables.stores().objectStore();
+        if (store.isEmpty()) {
+            return Set.of();
+        }
+        ExecutorService threads = Executors.newCachedThreadPool(Threads.named("apidrive-restore"));
+        try (ObjectStoreAccess access = new ObjectStoreAccess(config, directory);
+             Progress progress = console.progress("fill the object store", 0)) {
+            LargePieces large =
+                    new LargePieces(tables.pieces(), tables.deletions(), access, threads, InstantSource.system());
+            return new PieceRestore(point, new RestoreRows(directory), large).run(store.get(), progress,
+                    (pin, cause) -> warnOfMissing(new Contents(directory).name(pin), cause, progress));
+        } catch (ProblemException e) {
+            throw new CommandFailure(ExitCode.INCOMPLETE, "The object store does not work: " + e.detail() + ". Run "
+                    + "this again when it does. If it is gone for good, add --onto-servers.");
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private void warnOfMissing(String name, ProblemException cause, Progress progress) {
+        progress.hide();
+        console.warn("not restored: " + name + ": " + cause.detail());
+    }
+
+    private int restoreBytes(NodeDatabase node, PointReader point) throws IOException, InterruptedException {
         long start = System.nanoTime();
         Database directory = node.directory().database();
         RestoreRows rows = new RestoreRows(directory);
+        long done = rows.unfinished().map(RestoreRows.Unfinished::items).orElse(0L);
+        Set<UUID> missing = new HashSet<>(restorePieces(directory, point));
         Path folder = TemporaryFiles.createFolder();
         try (ChunkTarget target = plan.nodes() == 1 ? new OneNode(config, node)
-                : RunningNetwork.connect(config, plan.nodes(), point.summary().slots());
+                : RunningNetwork.connect(config, plan.nodes(), slots(point));
              Progress progress = console.progress("restore", point.summary().bytes())) {
             Path catalog = folder.resolve("catalog");
             directory.inTransaction(connection -> BackupCatalog.write(connection, catalog));
             ChunkRestore chunks = new ChunkRestore(point, target, rows, config.network().copies());
-            Set<UUID> missing = chunks.run(catalog, done, progress, (item, cause) -> {
-                progress.hide();
-                console.warn("not restored: " + item.describe(new Contents(directory).name(item.pin())) + ": "
-                        + cause.detail());
-            });
+            missing.addAll(chunks.run(catalog, done, progress, (item, cause) ->
+                    warnOfMissing(item.describe(new Contents(directory).name(item.pin())), cause, progress)));
             progress.hide();
             console.print("Stored " + Console.transferred(chunks.bytes(), start) + ".");
             return finish(rows, missing, point);

@@ -38,7 +38,7 @@ import apidrive.object.write.ObjectChunker;
 
 /**
  * Cuts the items of a restore point into chunks again, and stores these with their pins. An item counts as restored
- * only if its tree is the one that the directory names.
+ * only if its tree is the one that the directory names. Items in the object store get no chunks.
  */
 final class ChunkRestore {
     private static final int THREADS = 3;  // transactions at a time
@@ -72,7 +72,7 @@ final class ChunkRestore {
         try (Stream<CatalogItem> items = BackupCatalog.read(catalog)) {
             for (CatalogItem item : (Iterable<CatalogItem>) items::iterator) {
                 try {
-                    if (position++ < done) {
+                    if (position++ < done || item.isInObjectStore()) {
                         progress.advance(item.bytes());
                     } else {
                         restore(item, progress);

@@ -68,7 +68,14 @@ final class LargePieceWriter implements AutoCloseable {
             inFlight.forEach(part -> tags.add(Futures.join(part.tag())));
             store.completeUpload(place.key(), upload, tags);
         }
-        endBlock();
+        return piece();
+    }
+
+    /** Returns the piece with the bytes so far, which the store may not have yet. No leaf may be added afterwards. */
+    Piece piece() {
+        if (!leaves.isEmpty()) {
+            endBlock();
+        }
         return Piece.ofBlocks(size, blocks).at(place);
     }
 

@@ -1,18 +1,24 @@
 package apidrive.piece.large;
 
+import static apidrive.common.problem.Problem.DIGEST_MISMATCH;
 import static apidrive.common.problem.Problem.STORE_FULL;
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Chunk;
 import apidrive.directory.features.store.Piece;
 import apidrive.directory.features.store.PieceDeletions;
 import apidrive.directory.features.store.Pieces;
 import apidrive.directory.features.store.Store;
+import apidrive.object.read.RangeReader;
+import apidrive.object.read.StoredBytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +56,26 @@ public record LargePieces(Pieces pieces, PieceDeletions deletions, LargeStore.Co
         }
         pieces.recordCheck(piece.place().orElseThrow(), true, clock.instant());
         return true;
+    }
+
+    /**
+     * Writes a lost piece again under its key, from the object in which it begins at {@code from}. Throws
+     * DIGEST_MISMATCH before other bytes replace the piece, the errors of {@code object}, and those of the store.
+     */
+    public void writeAgain(Piece piece, StoredBytes object, long from) throws IOException {
+        Piece.Place place = piece.place().orElseThrow();
+        try (LargePieceWriter writer = new LargePieceWriter(stores.open(place.store().address()), place, executor);
+                RangeReader range = object.openRange(from, from + piece.size())) {
+            InputStream bytes = range.stream();
+            for (int done = 0; done < piece.size(); done += Chunk.MAX_BYTES) {
+                writer.add(Chunk.of(bytes.readNBytes(Chunk.MAX_BYTES)));
+            }
+            if (!writer.piece().sha256().equals(piece.sha256())) {
+                throw DIGEST_MISMATCH.because("the bytes are not those that the directory names");
+            }
+            writer.finish();
+        }
+        pieces.recordCheck(place, true, clock.instant());
     }
 
     BlockReader openBlocks(Piece piece, int from, int to) {

@@ -25,6 +25,13 @@ public interface LargeStore {
 
     /** Up to 1,000 keys in ascending order, and whether more follow. */
     record Keys(List<UUID> keys, boolean hasMore) {
+        /** A listing begins after this key. */
+        public static final UUID LOWEST = new UUID(0, 0);
+
+        /** The highest key that this page covers: for the last page, the highest of all. */
+        public UUID end() {
+            return hasMore ? keys.get(keys.size() - 1) : new UUID(-1, -1);
+        }
     }
 
     /** Stores a whole piece durably. The store has compared its SHA-256. */

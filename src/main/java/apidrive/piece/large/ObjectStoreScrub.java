@@ -13,7 +13,6 @@ import apidrive.directory.features.store.Piece;
 import apidrive.directory.features.store.PieceDeletions;
 import apidrive.directory.features.store.Store;
 import apidrive.directory.features.store.StoreStates;
-import com.google.common.collect.Iterables;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +28,6 @@ public final class ObjectStoreScrub implements Job {
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final Duration IDLE = Duration.ofSeconds(10);
     private static final int MAX_FAILURES = 60;  // ten minutes: a store that restarts may list before it can read
-    private static final UUID LOWEST = new UUID(0, 0);
-    private static final UUID HIGHEST = new UUID(-1, -1);
 
     private final StoreStates states;
     private final LargePieces large;
@@ -77,11 +74,11 @@ public final class ObjectStoreScrub implements Job {
             }
             states.setRecheck(store.id(), Store.Recheck.NONE);
             listedAt = now;
-            listedUpTo = Optional.of(LOWEST);
+            listedUpTo = Optional.of(LargeStore.Keys.LOWEST);
         }
         UUID after = listedUpTo.get();
         LargeStore.Keys page = large.stores().open(store.address()).keysAfter(after);
-        UUID last = page.hasMore() ? Iterables.getLast(page.keys()) : HIGHEST;
+        UUID last = page.end();
         large.deletions().scheduleUnknown(store.id(), page.keys(), now.plus(PieceDeletions.UNKNOWN_KEY_RETENTION));
         large.pieces().compareListing(store.id(), after, last, page.keys());
         listedUpTo = Optional.of(last).filter(any -> page.hasMore());

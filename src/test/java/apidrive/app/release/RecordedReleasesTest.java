@@ -63,7 +63,7 @@ class RecordedReleasesTest {
                 "APIDRIVE_JDBC_URL", database.jdbcUrl(), "APIDRIVE_JDBC_USER", TestDatabase.RUNNER,
                 "APIDRIVE_JDBC_OWNER", TestDatabase.OWNER)));
         BackupRestore.Plan plan =
-                new BackupRestore.Plan(BackupLocation.of(release.backup()), Optional.empty(), 1, false, false);
+                new BackupRestore.Plan(BackupLocation.of(release.backup()), Optional.empty(), 1, false, false, false);
         PrintWriter out = new PrintWriter(System.out);
 
         assertThat(new BackupRestore(config, plan, new Console(out, out, true)).run()).isEqualTo(ExitCode.DONE);

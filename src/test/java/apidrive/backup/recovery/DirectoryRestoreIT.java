@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import apidrive.DocumentedCommands;
+import apidrive.app.TestNode;
+import apidrive.piece.cloud.TestBucket;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -157,6 +159,37 @@ class DirectoryRestoreIT {
         lone.command(tool -> assertThat(tool.location().database().rows("SELECT subject FROM directory.audit",
                 row -> row.getString(1))).contains("after the last dump"));
         assertThat(lone.database.texts("SELECT is_behind FROM directory.identity")).containsExactly("t");
+    }
+
+    @Test
+    void the_files_of_a_dump_are_still_in_the_object_store_and_later_ones_stay_there() {
+        try (TestNode host = TestNode.start(); TestBucket bucket = new TestBucket(host)) {
+            Machine lone = new Machine(folder, machines).withRestoreWindow("P2D").start();
+            bucket.useAsObjectStore(lone.node);
+            TestClient ada = invite(administrator(lone.node), "ada");
+            String password = appPassword(ada);
+            byte[] large = random(2 << 20);
+            ada.put("/api/drive/files/ada/deleted", large).is(201);
+            String dump = lone.dump(1);
+            administrator(lone.node).delete("/api/admin/files/ada?path=deleted").is(204);
+            ada.put("/api/drive/files/ada/later", large).is(201);
+            lone.runTwice("piece-deletion");
+            lone.stop();
+            lone.database.execute("DROP SCHEMA directory CASCADE");
+
+            lone.restore(dump);
+
+            TestClient restored = lone.start().web().basic(password);
+            assertThat(restored.get("/api/drive/files/ada/deleted").bytes()).isEqualTo(large);
+            restored.get("/api/drive/files/ada/later").is(404);
+            lone.runTwice("object-store-scrub");
+            lone.runTwice("piece-deletion");
+            await().until(() -> lone.database.number("SELECT count(*) FROM directory.revived_pin") == 0);
+            assertThat(lone.database.number("""
+                    SELECT count(*) FROM directory.piece_deletion
+                     WHERE due_at > now() + interval '29 days'""")).isOne();
+            assertThat(bucket.objects()).as("a later dump needs the second one").hasSize(2);
+        }
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
@@ -86,6 +87,19 @@ final class Machine {
     Machine withoutMasterKey() {
         settings.put("master-key-file", folder.resolve("missing").toString());
         return this;
+    }
+
+    Machine withRestoreWindow(String duration) {
+        settings.put("restore-window", duration);
+        return this;
+    }
+
+    /** Returns after a whole step of the job that began after the call. */
+    void runTwice(String job) {
+        LongSupplier steps = () -> node.jobs().statuses().stream().filter(status -> status.name().equals(job))
+                .findFirst().orElseThrow().steps();
+        long before = steps.getAsLong();
+        await().until(() -> node.jobs().runNow(job) && steps.getAsLong() > before + 1);
     }
 
     String url() {

@@ -334,8 +334,8 @@ class BackupIT {
 
     private int restore(NodeConfig config, Path from, int nodes) throws Exception {
         return new BackupRestore(config,
-                new BackupRestore.Plan(BackupLocation.of(from), Optional.empty(), nodes, false, false), console)
-                .run();
+                new BackupRestore.Plan(BackupLocation.of(from), Optional.empty(), nodes, false, false, false),
+                console).run();
     }
 
     private NodeConfig config(TestDatabase database, Map<String, String> settings) {

@@ -26,21 +26,23 @@ public final class BackupCatalog {
     private static final int FETCH_ROWS = 1_000;
     /** The content of a multipart upload stores only the list of its parts. Inline contents are in the dump. */
     private static final String ITEMS = """
-            SELECT DISTINCT ON (key) key, pin, content, digest, root, tree, size, copies, is_public
-              FROM (SELECT content AS key, content AS pin, content, root AS digest, NULL::uuid AS root,
+            SELECT DISTINCT ON (key) key, item.pin, digest, item.root, tree, item.size, copies, is_public,
+                   piece_set IS NOT NULL AS is_in_object_store
+              FROM (SELECT content AS key, content AS pin, space, root AS digest, NULL::uuid AS root,
                            ''::bytea AS tree, CASE WHEN multipart_tag IS NULL THEN size END AS size, copies,
                            aes_key IS NULL AS is_public
                       FROM directory.content JOIN directory.space USING (space) WHERE inline IS NULL
                      UNION ALL
-                    SELECT pin, pin, COALESCE(content, pin), root, NULL, '', size, copies, false
+                    SELECT pin, pin, space, root, NULL, '', size, copies, false
                       FROM directory.part JOIN directory.space USING (space)
                      UNION ALL
-                    SELECT pin, pin, pin, NULL, root, '', NULL, NULL, NOT encrypted FROM directory.object_pin
+                    SELECT pin, pin, NULL, NULL, root, '', NULL, NULL, NOT encrypted FROM directory.object_pin
                      UNION ALL
-                    SELECT encode(substr(sha256(uuid_send(pin) || tree), 1, 16), 'hex')::uuid, pin, pin, NULL, NULL,
+                    SELECT encode(substr(sha256(uuid_send(pin) || tree), 1, 16), 'hex')::uuid, pin, NULL, NULL, NULL,
                            tree, received, copies, false
                       FROM directory.upload WHERE pin IS NOT NULL AND received > octet_length(tail)) AS item
-             ORDER BY key""";
+              LEFT JOIN directory.piece_set ON (piece_set.space, piece_set.pin) = (item.space, item.pin) AND %s
+             ORDER BY key, is_in_object_store""".formatted(RestoreRows.SERVES_FROM_OBJECT_STORE);
 
     private BackupCatalog() {
     }
@@ -81,8 +83,8 @@ public final class BackupCatalog {
         byte[] digest = row.getBytes("digest");
         Optional<ChunkId> root = digest != null ? Optional.of(ChunkId.of(Digest.ofBytes(digest)))
                 : Optional.ofNullable(row.getObject("root", UUID.class)).map(ChunkId::new);
-        return new CatalogItem(row.getObject("key", UUID.class), row.getObject("pin", UUID.class),
-                row.getObject("content", UUID.class), root, row.getBytes("tree"), row.getLong("size"),
-                row.getInt("copies"), row.getBoolean("is_public"));
+        return new CatalogItem(row.getObject("key", UUID.class), row.getObject("pin", UUID.class), root,
+                row.getBytes("tree"), row.getLong("size"), row.getInt("copies"), row.getBoolean("is_public"),
+                row.getBoolean("is_in_object_store"));
     }
 }

@@ -12,17 +12,30 @@ import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.Digest;
 import apidrive.directory.dumps.Dump;
+import apidrive.directory.features.store.Layout;
+import apidrive.directory.features.store.PieceSet;
 
 /** The state of a restore from a backup. While it has a row, no node uses the directory. */
 public final class RestoreRows {
+    /** The condition for a piece set in the object store whose object has no chunks. A restore keeps such sets. */
+    static final String SERVES_FROM_OBJECT_STORE =
+            "(location = 'object_store' AND state = 'active' AND release_at IS NULL)";
+
     private static final String BEGIN = "INSERT INTO directory.backup_restore (dump) VALUES (?)";
     private static final String READ = "SELECT dump, items FROM directory.backup_restore";
     private static final String ADVANCE = "UPDATE directory.backup_restore SET items = ?";
     private static final String END = "DELETE FROM directory.backup_restore";
-    private static final String DELETE_PIECES = """
-            DELETE FROM directory.piece USING directory.piece_set
-             WHERE (piece.space, piece.piece_set) = (piece_set.space, piece_set.piece_set) AND pin <> ALL (?)""";
-    private static final String DELETE_SETS = "DELETE FROM directory.piece_set WHERE pin <> ALL (?)";
+    private static final String DELETE_SETS = """
+            WITH sets AS (DELETE FROM directory.piece_set WHERE %s RETURNING space, piece_set)
+            DELETE FROM directory.piece WHERE (space, piece_set) IN (SELECT * FROM sets)""";
+    private static final String DELETE_OBJECT_STORE = "DELETE FROM directory.store WHERE kind = 'object_store'";
+    private static final String START_AGAIN = """
+            UPDATE directory.backup_restore SET items = 0
+             WHERE EXISTS (SELECT FROM directory.store WHERE kind = 'object_store')""";
+    private static final String NEXT_LOST = """
+            SELECT space, piece_set, stripe, pin FROM directory.piece JOIN directory.piece_set USING (space, piece_set)
+             WHERE is_damaged AND (piece.space, piece.piece_set, stripe) > (?, ?, ?) AND %s
+             ORDER BY space, piece_set, stripe LIMIT 1""".formatted(SERVES_FROM_OBJECT_STORE);
     private static final String DELETE_DELETIONS = "DELETE FROM directory.piece_deletion";
     private static final String LOSE_PIECES = """
             UPDATE directory.piece SET store = NULL, key = NULL, is_damaged = true
@@ -48,6 +61,13 @@ public final class RestoreRows {
     public record Unfinished(Digest dump, long items) {
     }
 
+    /** A piece that the object store lacks, and the pin of its object. */
+    public record LostPiece(PieceSet set, int stripe, UUID pin) {
+        /** Sorts before all pieces. */
+        public static final LostPiece START =
+                new LostPiece(new PieceSet(0, new UUID(0, 0), Layout.OBJECT_STORE), 0, new UUID(0, 0));
+    }
+
     private final Database database;
 
     public RestoreRows(Database database) {
@@ -70,9 +90,30 @@ public final class RestoreRows {
         database.update(ADVANCE, items);
     }
 
+    /** Returns the next piece that is marked as damaged, of the sets that a restore keeps in the object store. */
+    public Optional<LostPiece> nextLostPiece(LostPiece after) {
+        return database.inTransactionByIndex(connection -> Sql.first(connection, NEXT_LOST, row -> new LostPiece(
+                new PieceSet(row.getInt(1), row.getObject(2, UUID.class), Layout.OBJECT_STORE), row.getInt(3),
+                row.getObject(4, UUID.class)), after.set().space(), after.set().id(), after.stripe()));
+    }
+
     /**
-     * Opens the drive. All contents are chunks now, so this forgets their pieces and the lost servers. Contents with a
-     * {@code missing} pin keep their pieces in clouds and on desktop members, which may be their last copy. A
+     * Forgets the object store and its pieces, if there is one and the drive is still closed. Its items need chunks
+     * then, and an earlier run may have skipped them, so the restore begins at the first item again.
+     */
+    public void forgetObjectStore() {
+        database.inTransaction(connection -> TimeLimit.extend(connection, Dump.MAX_STATEMENT, same -> {
+            if (Sql.run(same, START_AGAIN) > 0) {
+                Sql.run(same, DELETE_SETS.formatted("location = 'object_store'"));
+                Sql.run(same, DELETE_OBJECT_STORE);
+            }
+            return null;
+        }));
+    }
+
+    /**
+     * Opens the drive. All contents are chunks or in the object store now, so this forgets all other pieces and the
+     * lost servers. Contents with a {@code missing} pin keep their pieces in stores, which may be their last copy. A
      * rehearsal forgets those stores too: it would delete the pieces that the real drive has there. It also
      * forgets the webhooks, whose receivers would take its events for those of the real drive.
      */
@@ -88,8 +129,7 @@ public final class RestoreRows {
             return false;
         }
         Array kept = connection.createArrayOf("uuid", missing.toArray());
-        Sql.run(connection, DELETE_PIECES, kept);
-        Sql.run(connection, DELETE_SETS, kept);
+        Sql.run(connection, DELETE_SETS.formatted("pin <> ALL (?) AND NOT " + SERVES_FROM_OBJECT_STORE), kept);
         Sql.run(connection, DELETE_DELETIONS);
         Sql.run(connection, LOSE_PIECES, isRehearsal);
         Sql.run(connection, DELETE_STORES, isRehearsal);
