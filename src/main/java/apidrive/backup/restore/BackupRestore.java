@@ -77,6 +77,10 @@ public final class BackupRestore {
 
     /** Returns an {@link ExitCode}. */
     public int run() throws IOException, InterruptedException {
+        if (plan.isRehearsal() && !config.clouds().objectStore().isEmpty()) {
+            throw new CommandFailure(ExitCode.USAGE, "Remove the object store from the settings of a rehearsal. "
+                    + "Otherwise the copy writes to the bucket of the real drive.");
+        }
         try (BackupTarget backup = plan.from().open(); PointReader point = new PointReader(backup, plan.point())) {
             Dump dump = point.dump(config);
             requireSlots(slots(point));
@@ -171,7 +175,7 @@ public final class BackupRestore {
                     (pin, cause) -> warnOfMissing(new Contents(directory).name(pin), cause, progress));
         } catch (ProblemException e) {
             throw new CommandFailure(ExitCode.INCOMPLETE, "The object store does not work: " + e.detail() + ". Run "
-                    + "this again when it does. If it is gone for good, add --onto-servers.");
+                    + "this again when it does, name another bucket in the settings, or add --onto-servers.");
         } finally {
             threads.shutdownNow();
         }

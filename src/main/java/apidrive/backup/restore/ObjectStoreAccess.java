@@ -5,6 +5,8 @@ import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
 
 import apidrive.common.config.KeyFile;
 import apidrive.common.config.NodeConfig;
@@ -12,11 +14,16 @@ import apidrive.common.sql.Database;
 import apidrive.directory.base.secret.MasterKey;
 import apidrive.directory.features.policy.DrivePolicy;
 import apidrive.directory.features.store.StoreAddress;
+import apidrive.directory.features.store.StoreKind;
 import apidrive.directory.features.store.Stores;
+import apidrive.piece.cloud.CloudSettings;
 import apidrive.piece.cloud.Clouds;
 import apidrive.piece.large.LargeStore;
 
-/** Connects a command to the object store, with the address and the keys that the directory has. Thread-safe. */
+/**
+ * Connects a command to the object store. The address and keys in the settings win over those in the directory, which
+ * may be out of date. Thread-safe.
+ */
 final class ObjectStoreAccess implements LargeStore.Connector, AutoCloseable {
     private final NodeConfig config;
     private final Database directory;
@@ -34,7 +41,9 @@ final class ObjectStoreAccess implements LargeStore.Connector, AutoCloseable {
             Stores secrets = new Stores(directory, masterKey(), () -> DrivePolicy.PRIVATE);
             clouds = new Clouds(config.clouds(), secrets, InstantSource.system());
         }
-        return clouds.openLarge(address);
+        Map<String, String> settings = config.clouds().objectStore();
+        return settings.isEmpty() ? clouds.openLarge(address) : clouds.openLarge(address.id(),
+                new CloudSettings(StoreKind.S3, name -> Optional.ofNullable(settings.get(name))));
     }
 
     @Override

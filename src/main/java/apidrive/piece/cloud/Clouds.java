@@ -58,6 +58,12 @@ public final class Clouds implements StoreConnector, AutoCloseable {
         return openLarge(address, secrets);
     }
 
+    /** Opens the object store with this id in a bucket that is not saved. Throws MALFORMED. */
+    public LargeStore openLarge(UUID id, CloudSettings bucket) {
+        return openLarge(new StoreAddress(id, StoreKind.OBJECT_STORE, bucket.newAddress().settings()),
+                new UnsavedSecrets(bucket.secrets()));
+    }
+
     /**
      * Writes, reads and deletes a test piece in a new store. Throws STORE_CHECK_FAILED and BUSY.
      *

@@ -33,6 +33,7 @@ import apidrive.app.TestNode;
 import apidrive.backup.Console;
 import apidrive.backup.TestBackups;
 import apidrive.backup.storage.BackupLocation;
+import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
@@ -207,6 +208,27 @@ class ObjectStoreBackupIT {
         assertThat(restore(Map.of(), Mode.ONTO_SERVERS)).as("%s", output).isEqualTo(ExitCode.DONE);
 
         assertHasEverything(person -> person.put(FILES + "ada/new", WHOLE).is(201));
+    }
+
+    @Test
+    void fills_the_bucket_that_the_settings_name_but_not_in_a_rehearsal() throws Exception {
+        backUp();
+        stop();
+        bucket.setDisabled(true);
+        try (TestBucket other = new TestBucket(host)) {
+            Map<String, String> settings = Map.of("object-store-url", other.url(), "object-store-bucket", other.name(),
+                    "object-store-access-key", other.s3().key().accessKeyId(),
+                    "object-store-secret-key", other.s3().key().secretAccessKey());
+
+            assertThatThrownBy(() -> restore(settings, Mode.REHEARSAL)).isInstanceOf(CommandFailure.class);
+            assertThat(restore(settings, Mode.NORMAL)).as("%s", output).isEqualTo(ExitCode.DONE);
+
+            assertThat(other.objects()).hasSize(4);
+            try (TestNode started = TestNode.start(restored, settings)) {
+                await().untilAsserted(() -> assertThat(
+                        TestClient.of(started).basic(password).get(FILES + "ada/whole").bytes()).isEqualTo(WHOLE));
+            }
+        }
     }
 
     @Test
