@@ -7,9 +7,10 @@ import { Gate } from './gate.js';
 import { encodePath, httpError } from '../http.js';
 import { numbered } from '../names.js';
 import { TransientError, retryAfter, terminate, transmit } from './tus.js';
-import { Upload, requireReadable, retryDelay } from './upload.js';
+import { Upload, requireReadable, retryDelay, sliceOf } from './upload.js';
 
 const MAX_SINGLE_REQUEST_BYTES = 4 * 1024 ** 2; // larger files are resumable
+const MAX_DIRECT_BYTES = 256 * 1024 ** 2; // of a request to the object store: one piece, and the most that is lost
 const MAX_NUMBER = 1_000; // of a name like "cv (2).pdf"
 const HASHED_BYTES_PER_MS = 1_000; // the rate at which a very slow server turns a resumable upload into a file
 /** The statuses after which a request is worth repeating. */
@@ -37,6 +38,7 @@ export class FileUpload {
   #failures = 0;
   #isResumable;
   #wasOverQuota = false;
+  #wasSentWhole = false; // although it could be resumable
   #resumable;
   #uploaded; // the last status of the resumable upload
 
@@ -97,25 +99,35 @@ export class FileUpload {
     };
     // a refusal that comes before the body is sent can look like a broken connection
     if (file.size > MAX_SINGLE_REQUEST_BYTES || this.#failures > 0) {
-      await this.#send('PUT', `?check&size=${file.size}`, headers);
+      const check = await this.#send('PUT', `?check&size=${file.size}`, headers);
+      await this.#chooseWay(check.getResponseHeader('Apidrive-Direct') !== null);
     }
     if (!this.#isResumable) {
-      return this.#send('PUT', '', headers, file instanceof Blob ? file : await file.slice(), {
+      return this.#send('PUT', '', headers, file instanceof Blob ? file : await sliceOf(file, 0, file.size), {
         progress: (done) => this.#onProgress({ done, waiting: null }),
       });
     }
-    this.#uploaded ??= await this.#sendResumably();
+    this.#resumable ??= await this.#newResumable();
+    this.#uploaded ??= await this.#resumable.run();
     const { object, key } = this.#uploaded;
     return this.#send('PUT', `?root=${object.split('/').at(-1)}`, { ...headers, ...(key && { 'Apidrive-Key': key }) },
       null, { workMs: file.size / HASHED_BYTES_PER_MS });
   }
 
-  async #sendResumably() {
+  /** A resumable upload writes chunks, so a file that goes to the object store first tries one request. */
+  async #chooseWay(isDirect) {
+    if (isDirect && this.#isResumable && !this.#resumable) {
+      this.#resumable = await this.#newResumable();
+      this.#wasSentWhole = this.#file.size <= MAX_DIRECT_BYTES && !this.#resumable.isBegun;
+      this.#isResumable = !this.#wasSentWhole;
+    }
+  }
+
+  async #newResumable() {
     const path = await this.#storedPath(this.#item.path);
     this.#gate.signal.throwIfAborted();
     const options = this.#target.isPublic ? { lifetime: 'P1D' } : { private: '' };
-    this.#resumable = new Upload(this.#file, this.#onProgress, options, this.#target.url + path);
-    return this.#resumable.run();
+    return new Upload(this.#file, this.#onProgress, options, this.#target.url + path);
   }
 
   /** Changes the next write so that it can succeed, or throws. Returns true if the file is stored already. */
@@ -129,13 +141,14 @@ export class FileUpload {
       this.#wasOverQuota = true;
       this.#isResumable = false;
       this.#resumable.cancel();
+      this.#resumable = null;
       return false;
     }
     const mayNotReplace = refusal.status === 403 && this.#tag;
     if ((refusal.status !== 412 && !mayNotReplace) || this.#number === MAX_NUMBER) {
       throw refusal;
     }
-    const other = await this.#send('GET', '?info').then(JSON.parse,
+    const other = await this.#send('GET', '?info').then((info) => JSON.parse(info.responseText),
       (failure) => ([403, 404].includes(failure.status) ? null : Promise.reject(failure)));
     const file = this.#file;
     if (other?.Size === file.size && other.ETag === `"${await fileDigest(file, this.#gate.signal)}"`) {
@@ -157,6 +170,7 @@ export class FileUpload {
       throw problem;
     }
     await requireReadable(this.#item.file);
+    this.#isResumable ||= this.#wasSentWhole && !this.#wasOverQuota;
     const delay = retryDelay(++this.#failures, problem.seconds);
     this.#onProgress({
       done: this.#uploaded?.offset ?? 0,
@@ -188,6 +202,6 @@ export class FileUpload {
     if (method === 'PUT') {
       this.storedTag = request.responseText ? JSON.parse(request.responseText).ETag : null; // proxies alter headers
     }
-    return request.responseText;
+    return request;
   }
 }

@@ -8,6 +8,7 @@ import { Gone, TransientError, TooLarge, create, terminate, fetchStatus, send } 
 const MIN_BACKOFF_MS = 500; // ms after the first failure, then doubled
 const MAX_BACKOFF_MS = 30_000;
 const MIN_PART_BYTES = 1024 ** 2;
+const PART_BYTES = 64 * MIN_PART_BYTES; // per request: proxies limit its duration, and some its size
 
 /** The ms until a retry: the `seconds` that the server asks for, or an exponential backoff with jitter. */
 export function retryDelay(failures, seconds) {
@@ -27,12 +28,24 @@ export async function requireReadable(file) {
   }
 }
 
+/** Returns a range of a file as a Blob. An encrypted file makes its slices in memory, so it is asked in steps. */
+export async function sliceOf(file, from, to) {
+  if (file instanceof Blob) {
+    return file.slice(from, to);
+  }
+  const slices = [];
+  for (let at = from; at < Math.min(to, file.size); at += PART_BYTES) {
+    slices.push(await file.slice(at, Math.min(to, at + PART_BYTES)));
+  }
+  return new Blob(slices);
+}
+
 export class Upload {
   #gate = new Gate();
   #options;
   #key;
   #url;
-  #partSize = 64 * MIN_PART_BYTES; // bytes per request: proxies limit its duration, and some its size
+  #partSize = PART_BYTES;
   #pause = new AbortController();
   #failures = 0; // since the node last confirmed progress
   #offset = 0; // bytes that the node has confirmed
@@ -48,6 +61,11 @@ export class Upload {
     this.#options = options;
     this.#key = keyOf(file, [options, target]);
     this.#url = recall(this.#key);
+  }
+
+  /** Whether an earlier attempt has begun this upload, also before the page was closed. */
+  get isBegun() {
+    return this.#url !== null;
   }
 
   pause() {

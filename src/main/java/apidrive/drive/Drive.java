@@ -138,6 +138,11 @@ public final class Drive {
         }
     }
 
+    /** Whether a file of {@code length} bytes at this path goes to the object store while it arrives. */
+    public boolean isDirect(FilePath path, long length) {
+        return !path.isPublic() && services.direct().storeFor(path.space(), length).isPresent();
+    }
+
     /** Changes the date or the executable bit of a file, without a new version. */
     public void touch(FilePath path, FileStat stat, Precondition condition) {
         services.directory().touch(path, caller, condition, stat);

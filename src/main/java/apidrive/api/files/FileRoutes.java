@@ -127,8 +127,9 @@ public abstract class FileRoutes implements Handler {
 
     /** Answers 204 if rights, conditions and the quota allow a file of the given size. Writes nothing. */
     final Answer check(FileRequest request, Drive drive) {
-        drive.requireWritable(request.path(), request.number("size"), request.condition());
-        return Answer.of(204);
+        long size = request.number("size");
+        drive.requireWritable(request.path(), size, request.condition());
+        return drive.isDirect(request.path(), size) ? Answer.of(204).with("Apidrive-Direct", "true") : Answer.of(204);
     }
 
     /** Writes a file from the body, or from the object that {@code root} names, such as a resumable upload. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.LongConsumer;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
@@ -226,12 +227,17 @@ public final class ObjectPut {
 
     /** A part of the file, read as it is sent. */
     public static BodyPublisher body(UploadSource file, long offset, long length) {
+        return body(file, offset, length, position -> { });
+    }
+
+    /** A part of the file, read as it is sent. {@code onRead} gets the position in the file after each read. */
+    public static BodyPublisher body(UploadSource file, long offset, long length, LongConsumer onRead) {
         if (length == 0) {
             return BodyPublishers.noBody();
         }
         return BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> {
             try {
-                return new Part(file.open(offset), length);
+                return new Part(file.open(offset), length, left -> onRead.accept(offset + length - left));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -240,10 +246,12 @@ public final class ObjectPut {
 
     /** The first bytes of a stream, up to a limit. */
     private static final class Part extends BulkFilter {
+        private final LongConsumer onLeft;
         private long left;
 
-        private Part(InputStream in, long length) {
+        private Part(InputStream in, long length, LongConsumer onLeft) {
             super(in);
+            this.onLeft = onLeft;
             this.left = length;
         }
 
@@ -251,6 +259,7 @@ public final class ObjectPut {
         protected int readSome(byte[] into, int from, int length) throws IOException {
             int read = left == 0 ? -1 : in.read(into, from, (int) Math.min(left, length));
             left -= Math.max(0, read);
+            onLeft.accept(left);
             return read;
         }
     }

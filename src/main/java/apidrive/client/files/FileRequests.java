@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import apidrive.client.cli.CommandFailure;
@@ -93,6 +94,12 @@ public final class FileRequests {
     public CompletableFuture<ServerResponse> put(DrivePath path, String query, BodyPublisher body,
             Map<String, String> headers) {
         return http.exchange("PUT", url(path, query), body, headers(headers), MAX_ANSWER_BYTES);
+    }
+
+    /** Sends a large body, like {@link Http#upload}. */
+    public CompletableFuture<ServerResponse> upload(String method, DrivePath path, String query, BodyPublisher body,
+            Map<String, String> headers, LongSupplier sent) {
+        return http.upload(method, url(path, query), body, headers(headers), MAX_ANSWER_BYTES, sent);
     }
 
     /** Writes a file with the bytes of a stored object. */

@@ -22,6 +22,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 import apidrive.common.job.Threads;
 import apidrive.common.net.Hosts;
@@ -112,6 +114,22 @@ public final class Http implements Closeable {
     public CompletableFuture<ServerResponse> slowExchange(String method, URI url, Map<String, String> headers,
             int maxBytes) {
         return send(request(url, method, BodyPublishers.noBody(), headers), collectBody(maxBytes), SLOW_TIMEOUT);
+    }
+
+    /** Sends a large body. The timeout limits only the pauses of {@code sent}, which counts its bytes. */
+    public CompletableFuture<ServerResponse> upload(String method, URI url, BodyPublisher body,
+            Map<String, String> headers, int maxBytes, LongSupplier sent) {
+        CompletableFuture<ServerResponse> exchange =
+                send(request(url, method, body, headers), collectBody(maxBytes), SLOW_TIMEOUT);
+        AtomicLong before = new AtomicLong(sent.getAsLong());
+        Future<?> watch = timer.scheduleWithFixedDelay(() -> {
+            long now = sent.getAsLong();
+            if (before.getAndSet(now) == now) {
+                exchange.completeExceptionally(new TimeoutException("no progress for " + timeout.toSeconds() + " s"));
+            }
+        }, timeout.toNanos(), timeout.toNanos(), TimeUnit.NANOSECONDS);
+        exchange.whenComplete((answer, failure) -> watch.cancel(false));
+        return exchange;
     }
 
     /** Sends a GET with these headers, and passes the response body to {@code handler}. */

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import apidrive.client.chunks.ObjectPut;
@@ -35,7 +36,8 @@ import apidrive.common.problem.Problem;
 
 /**
  * Copies a local file to the drive. A small file is sent in one request. If the file is large or that request fails,
- * it is sent as a resumable upload, and appears on the drive once the upload is complete.
+ * it is sent as a resumable upload, and appears on the drive once the upload is complete. A resumable upload writes
+ * chunks, so a file that goes to the object store first tries a {@link DirectPut}.
  */
 public final class Upload {
     private static final long MAX_SINGLE_REQUEST_BYTES = 16 << 20;
@@ -73,9 +75,13 @@ public final class Upload {
             return true;
         }
         try {
-            DriveFiles.requireSuccess(target, new RetryPolicy(retryTimeout).send(files.server(), () ->
-                    requests.put(target, "?check&size=" + storedSize, BodyPublishers.noBody(), extra)));
-            putResumably(source, bytes, target, extra, progress);
+            ServerResponse check = DriveFiles.requireSuccess(target, new RetryPolicy(retryTimeout).send(files.server(),
+                    () -> requests.put(target, "?check&size=" + storedSize, BodyPublishers.noBody(), extra)));
+            Path journal = journal(source, target);
+            boolean isDirect = check.headers().firstValue(DirectPut.HEADER).isPresent() && !Files.exists(journal);
+            if (!isDirect || !tryDirectly(bytes, target, extra, progress)) {
+                putResumably(journal, bytes, target, extra, progress);
+            }
         } catch (ObjectPut.OverQuota e) {  // one request counts only against the file's space, which has room
             if (!tryPut(bytes, target, extra) && !isStored(target, bytes.sha256())) {
                 throw e;
@@ -90,11 +96,30 @@ public final class Upload {
         return true;
     }
 
-    private void putResumably(Path source, UploadSource bytes, DrivePath target, Map<String, String> extra,
+    /** Returns the file that records an unfinished resumable upload. */
+    private Path journal(Path source, DrivePath target) throws IOException {
+        return UserFolders.resumeFile(files.isPrivate(target) ? "private upload" : "upload", files.server().toString(),
+                source.toRealPath().toString(), target.toString());
+    }
+
+    /** Returns false if the file is too large for one request, also for a proxy, or a retry may help. */
+    private boolean tryDirectly(UploadSource bytes, DrivePath target, Map<String, String> extra, Progress progress)
+            throws IOException, InterruptedException {
+        if (bytes.size() > DirectPut.MAX_REQUEST_BYTES) {
+            return false;
+        }
+        DirectPut direct = new DirectPut(requests, bytes, target, progress);
+        String sha256 = bytes.sha256();
+        boolean isStored = succeeds(target, direct.sendWhole(headers(bytes, sha256, extra)),
+                answer -> isTransient(answer) || answer.status() == Problem.TOO_LARGE.status())
+                || isStored(target, sha256);
+        direct.show(isStored ? bytes.size() : 0);
+        return isStored;
+    }
+
+    private void putResumably(Path journal, UploadSource bytes, DrivePath target, Map<String, String> extra,
             Progress progress) throws IOException, InterruptedException {
         boolean isPrivate = files.isPrivate(target);
-        Path journal = UserFolders.resumeFile(isPrivate ? "private upload" : "upload", files.server().toString(),
-                source.toRealPath().toString(), target.toString());
         Files.createDirectories(journal.getParent());
         ObjectPut.Options options = new ObjectPut.Options("", Optional.of(LIFETIME), isPrivate);
         ObjectPut upload = new ObjectPut(requests.http(), files.server(), options, retryTimeout);
@@ -141,9 +166,15 @@ public final class Upload {
             throws IOException, InterruptedException {
         Map<String, String> headers = headers(source, source.sha256(), extra);
         BodyPublisher body = ObjectPut.body(source, 0, source.size());
+        return succeeds(target, requests.put(target, "", body, headers), Upload::isTransient);
+    }
+
+    /** Waits for a write. Returns false if it gets no answer, or one that is worth a retry; throws after others. */
+    private static boolean succeeds(DrivePath target, CompletableFuture<ServerResponse> write,
+            Predicate<ServerResponse> isWorthRetry) throws InterruptedException {
         try {
-            ServerResponse answer = requests.put(target, "", body, headers).get();
-            if (isTransient(answer)) {
+            ServerResponse answer = write.get();
+            if (isWorthRetry.test(answer)) {
                 return false;
             }
             DriveFiles.requireSuccess(target, answer);

@@ -1,0 +1,110 @@
+package apidrive.api.pages;
+
+import static apidrive.testing.TestAccounts.PASSWORD;
+import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestFiles.FILES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+
+import apidrive.api.pages.proxy.FaultProxy;
+import apidrive.api.pages.proxy.TcpProxy;
+import apidrive.app.TestNode;
+import apidrive.piece.cloud.TestBucket;
+import apidrive.testing.TestClient;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** Uploads on the page /drive/ of a drive with an object store. The shared node has the bucket. */
+class DirectUploadsIT extends PageFixture {
+    private static final int MB = 1_000_000;
+    private static final Set<String> SEEN_CHUNKS = new HashSet<>();
+
+    private static TestNode drive;
+    private static TestBucket bucket;
+    private static TestClient files;
+
+    private final long chunksBefore = chunks();
+
+    @BeforeAll
+    static void signIn() {
+        drive = TestNode.start();
+        bucket = new TestBucket(node);
+        bucket.useAsObjectStore(drive);
+        files = invite(administrator(drive), "mara").under(FILES + "mara/");
+        browser.open(drive.uri("/account/"));
+        browser.find("[name=name]").sendKeys("mara", Keys.TAB, PASSWORD, Keys.ENTER);
+        browser.await("a session", () -> !browser.driver.manage().getCookies().isEmpty());
+    }
+
+    @AfterAll
+    static void stopDrive() {
+        bucket.close();
+        drive.close();
+    }
+
+    @Test
+    void a_large_file_writes_no_chunk() throws IOException {
+        Path film = file("whole.bin", 8 * MB, 1);
+
+        upload(drive.uri("/"), film);
+
+        awaitStored(film);
+        assertThat(chunks()).isEqualTo(chunksBefore);
+    }
+
+    @Test
+    void an_upload_goes_on_after_the_connection_broke() throws IOException {
+        Path film = file("broken.bin", 8 * MB, 2);
+        try (TcpProxy proxy = new TcpProxy(drive.uri(""))) {
+            proxy.throttle(4 * MB);
+            upload(proxy.uri("/"), film);
+            browser.await("a part of the file", () -> proxy.sent() > 2 * MB);
+
+            proxy.disconnect();
+
+            awaitStored(film);
+        }
+    }
+
+    @Test
+    void a_proxy_that_limits_bodies_gets_smaller_requests() throws IOException {
+        Path film = file("limited.bin", 7 * MB, 3);
+        try (FaultProxy proxy = new FaultProxy(drive.uri(""))) {
+            proxy.inject((exchange, body) -> {
+                if (body.length > 3 * MB) {
+                    FaultProxy.answer(exchange, 413, new byte[0]);
+                }
+                return body.length > 3 * MB;
+            });
+
+            upload(proxy.uri("/"), film);
+
+            awaitStored(film);
+        }
+    }
+
+    private static void upload(URI server, Path file) {
+        browser.clearLogsAndOpen(server.resolve("/drive/#files/mara/"));
+        browser.choose("#upload-files", file);
+    }
+
+    private static void awaitStored(Path file) throws IOException {
+        browser.awaitText("1 file uploaded");
+        assertThat(files.get(file.getFileName().toString()).bytes()).isEqualTo(Files.readAllBytes(file));
+    }
+
+    /** Counts all chunks so far, so that the deletion of some cannot hide new ones. */
+    private static long chunks() {
+        SEEN_CHUNKS.addAll(drive.database().texts("SELECT id::text FROM apidrive.chunk"));
+        return SEEN_CHUNKS.size();
+    }
+}
