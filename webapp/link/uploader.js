@@ -120,8 +120,8 @@ async function start(upload, isResumable) {
   }
   const { url, keepsBoth, row } = upload;
   running++;
-  upload.transfer = new FileUpload(upload, { url, keepsBoth, mayResume: isResumable, sender: sender?.control.value },
-    ({ done, waiting }) => row.advance(done, waiting));
+  const target = { url, keepsBoth, mayResume: isResumable, isLink: true, sender: sender?.control.value };
+  upload.transfer = new FileUpload(upload, target, ({ done, waiting }) => row.advance(done, waiting));
   row.advance(0, null);
   await upload.transfer.run().then(() => finish(upload),
     (failure) => failure instanceof Cancelled || fail(upload, failure));

@@ -1,6 +1,8 @@
 // SHA-256 with Web Crypto. Browsers do not offer it to remote pages over plain http; those use a slower library, so
 // that every chunk is still verified.
 
+import { fromHex } from './hex.js';
+
 export const DIGEST_BYTES = 32;
 const PART_BYTES = 1024 ** 2;
 const subtle = globalThis.crypto?.subtle;
@@ -16,12 +18,30 @@ export async function digestOf(data) {
 }
 
 /** Returns the SHA-256 of a file of any size, in hex. Uses the library, because Web Crypto cannot hash in parts. */
-export async function fileDigest(file, signal) {
+export function fileDigest(file, signal) {
+  return rangeDigest(file, 0, file.size, signal);
+}
+
+/** Returns the hash in the ETag of a file with these bytes. `partSizes` is undefined unless it came in parts. */
+export async function fileTag(file, partSizes, signal) {
+  if (!partSizes) {
+    return fileDigest(file, signal);
+  }
+  const hashes = [];
+  let offset = 0;
+  for (const size of partSizes) {
+    hashes.push(fromHex(await rangeDigest(file, offset, offset + size, signal)));
+    offset += size;
+  }
+  return `${await fileDigest(new Blob(hashes), signal)}-${partSizes.length}`;
+}
+
+async function rangeDigest(file, from, to, signal) {
   await import('../lib/js-sha256.js');
   const hash = globalThis.sha256.create();
-  for (let offset = 0; offset < file.size; offset += PART_BYTES) {
+  for (let offset = from; offset < to; offset += PART_BYTES) {
     signal.throwIfAborted();
-    hash.update(await (await file.slice(offset, offset + PART_BYTES)).arrayBuffer());
+    hash.update(await (await file.slice(offset, Math.min(to, offset + PART_BYTES))).arrayBuffer());
   }
   return hash.hex();
 }

@@ -1,16 +1,15 @@
 // Uploads one file to a path. Every write has a condition, so a retry never stores the file twice, and a change that
 // the user has not seen is never replaced.
 
-import { fileDigest } from '../digest.js';
+import { fileTag } from '../digest.js';
 import { OverQuota } from './failure.js';
 import { Gate } from './gate.js';
 import { encodePath, httpError } from '../http.js';
 import { numbered } from '../names.js';
 import { TransientError, retryAfter, terminate, transmit } from './tus.js';
-import { Upload, requireReadable, retryDelay, sliceOf } from './upload.js';
+import { MAX_DIRECT_BYTES, Upload, requireReadable, retryDelay, sliceOf } from './upload.js';
 
 const MAX_SINGLE_REQUEST_BYTES = 4 * 1024 ** 2; // larger files are resumable
-const MAX_DIRECT_BYTES = 256 * 1024 ** 2; // of a request to the object store: one piece, and the most that is lost
 const MAX_NUMBER = 1_000; // of a name like "cv (2).pdf"
 const HASHED_BYTES_PER_MS = 1_000; // the rate at which a very slow server turns a resumable upload into a file
 /** The statuses after which a request is worth repeating. */
@@ -50,6 +49,7 @@ export class FileUpload {
    *   isPublic   whether files are stored there without encryption
    *   mayResume  whether the server takes resumable uploads from this browser
    *   keepsBoth  whether to choose a numbered name if another file has the name, instead of failing with 412
+   *   isLink     whether the address is that of a link, which takes no parts
    *   sender     the name that the user of a link has given, if any
    *   encrypt    in an encrypted space, {file, path}: functions that return what the server gets
    */
@@ -82,7 +82,7 @@ export class FileUpload {
       isStored = await this.#write().then(() => true, (refusal) => this.#adapt(refusal))
         .catch((problem) => this.#backOff(problem)) === true;
     }
-    if (this.#uploaded?.key) {
+    if (this.#uploaded?.key || this.#uploaded?.object === null) {
       terminate(this.#uploaded.url);
     }
   }
@@ -109,25 +109,29 @@ export class FileUpload {
     }
     this.#resumable ??= await this.#newResumable();
     this.#uploaded ??= await this.#resumable.run();
-    const { object, key } = this.#uploaded;
+    const { url, object, key } = this.#uploaded;
+    if (object === null) {
+      return this.#send('PUT', `?${url.split('?')[1]}&size=${file.size}`, headers);
+    }
     return this.#send('PUT', `?root=${object.split('/').at(-1)}`, { ...headers, ...(key && { 'Apidrive-Key': key }) },
       null, { workMs: file.size / HASHED_BYTES_PER_MS });
   }
 
-  /** A resumable upload writes chunks, so a file that goes to the object store first tries one request. */
+  /** A file that goes to the object store tries one request, then parts: an object would be written as chunks. */
   async #chooseWay(isDirect) {
     if (isDirect && this.#isResumable && !this.#resumable) {
-      this.#resumable = await this.#newResumable();
+      this.#resumable = await this.#newResumable(!this.#target.isLink);
       this.#wasSentWhole = this.#file.size <= MAX_DIRECT_BYTES && !this.#resumable.isBegun;
       this.#isResumable = !this.#wasSentWhole;
     }
   }
 
-  async #newResumable() {
+  async #newResumable(isInParts = false) {
     const path = await this.#storedPath(this.#item.path);
     this.#gate.signal.throwIfAborted();
     const options = this.#target.isPublic ? { lifetime: 'P1D' } : { private: '' };
-    return new Upload(this.#file, this.#onProgress, options, this.#target.url + path);
+    return new Upload(this.#file, this.#onProgress, options, this.#target.url + path,
+      isInParts ? this.#target.url + encodePath(path) : null);
   }
 
   /** Changes the next write so that it can succeed, or throws. Returns true if the file is stored already. */
@@ -151,7 +155,7 @@ export class FileUpload {
     const other = await this.#send('GET', '?info').then((info) => JSON.parse(info.responseText),
       (failure) => ([403, 404].includes(failure.status) ? null : Promise.reject(failure)));
     const file = this.#file;
-    if (other?.Size === file.size && other.ETag === `"${await fileDigest(file, this.#gate.signal)}"`) {
+    if (other?.Size === file.size && other.ETag === `"${await fileTag(file, other.PartSizes, this.#gate.signal)}"`) {
       this.storedTag = other.ETag;
       return true;
     }

@@ -117,7 +117,7 @@ function parseResponse(request, url, isPart) {
   if (status >= 200 && status < 300) {
     const here = new URL(field('Location') ?? url, UPLOADS);
     return {
-      url: here.pathname,
+      url: here.pathname + here.search,
       offset: Number(field('Upload-Offset')),
       until: Date.parse(field('Upload-Expires')),
       object: field('Object-Location'),

@@ -9,6 +9,9 @@ const MIN_BACKOFF_MS = 500; // ms after the first failure, then doubled
 const MAX_BACKOFF_MS = 30_000;
 const MIN_PART_BYTES = 1024 ** 2;
 const PART_BYTES = 64 * MIN_PART_BYTES; // per request: proxies limit its duration, and some its size
+/** The most bytes of a request to the object store: one piece there. */
+export const MAX_DIRECT_BYTES = 256 * MIN_PART_BYTES;
+const LIFETIME_MS = 86_400_000; // of an upload to a file's address, after its last part
 
 /** The ms until a retry: the `seconds` that the server asks for, or an exponential backoff with jitter. */
 export function retryDelay(failures, seconds) {
@@ -45,7 +48,8 @@ export class Upload {
   #options;
   #key;
   #url;
-  #partSize = PART_BYTES;
+  #fileUrl;
+  #partSize;
   #pause = new AbortController();
   #failures = 0; // since the node last confirmed progress
   #offset = 0; // bytes that the node has confirmed
@@ -54,8 +58,11 @@ export class Upload {
    * Calls `onProgress` with {done, waiting}: the bytes sent, and {reason, until} before a retry, otherwise null.
    * `file.slice` may return a promise.
    * `options` is metadata, such as a lifetime. `target` tells apart uploads of the same file to several places.
+   * With `fileUrl`, the bytes become parts of that file instead of an object.
    */
-  constructor(file, onProgress, options, target) {
+  constructor(file, onProgress, options, target, fileUrl = null) {
+    this.#fileUrl = fileUrl;
+    this.#partSize = fileUrl ? MAX_DIRECT_BYTES : PART_BYTES;
     this.file = file;
     this.onProgress = onProgress;
     this.#options = options;
@@ -103,22 +110,30 @@ export class Upload {
   }
 
   async #attempt() {
+    this.#url ??= this.#fileUrl && `${this.#fileUrl}?upload=${crypto.getRandomValues(new Uint32Array(4)).join('-')}`;
     let status = this.#url
       ? await fetchStatus(this.#url, this.#signal())
       : await create(this.file, this.#options, this.#signal());
     this.#url = status.url;
+    if (this.#failures > 0 && status.offset === this.#offset && this.#partSize > PART_BYTES) {
+      this.#partSize /= 2; // nothing of the last part arrived: a proxy may have ended it
+    }
     for (;;) {
       this.#report(status.offset);
       this.#failures = status.offset > this.#offset ? 0 : this.#failures;
       this.#offset = status.offset;
-      if (status.object) {
+      if (status.object || (this.#isInParts() && status.offset === this.file.size)) {
         return status;
       }
-      remember(this.#key, this.#url, status.until);
+      remember(this.#key, this.#url, status.until || Date.now() + LIFETIME_MS);
       const from = status.offset;
-      status = await send(this.#url, from, await this.file.slice(from, from + this.#partSize), this.#signal(),
+      status = await send(this.#url, from, await sliceOf(this.file, from, from + this.#partSize), this.#signal(),
         (sent) => this.#report(Math.min(this.file.size, from + sent)));
     }
+  }
+
+  #isInParts() {
+    return this.#url.includes('?upload=');
   }
 
   #report(done, waiting = null) {
@@ -132,6 +147,9 @@ export class Upload {
   /** Prepares and waits for a retry; throws if the error is permanent. */
   async #recover(problem) {
     this.#gate.signal.throwIfAborted();
+    if (problem instanceof Gone && this.#url && this.#isInParts()) {
+      throw new TransientError('the server no longer has the first part'); // or the folder: the caller checks that
+    }
     if (problem instanceof Gone && this.#url) {
       forget(this.#key);
       this.#url = null; // start again at the first byte

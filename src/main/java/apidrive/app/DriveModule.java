@@ -17,6 +17,7 @@ import apidrive.api.files.ChangesHandler;
 import apidrive.api.files.FileRoutes;
 import apidrive.api.files.FilesHandler;
 import apidrive.api.files.LinkHandler;
+import apidrive.api.files.PartRoutes;
 import apidrive.api.files.ZipDownloads;
 import apidrive.api.s3.S3Protocol;
 import apidrive.api.s3.S3Storage;
@@ -83,6 +84,7 @@ import apidrive.directory.protocols.s3.Keys;
 import apidrive.directory.protocols.s3.LifecycleJob;
 import apidrive.directory.protocols.s3.Lifecycles;
 import apidrive.directory.protocols.s3.VersionLocks;
+import apidrive.directory.protocols.sync.SyncUploads;
 import apidrive.drive.Services;
 import apidrive.drive.TextIndexJob;
 import apidrive.drive.preview.Texts;
@@ -158,7 +160,7 @@ final class DriveModule implements AutoCloseable {
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
                 new ZipDownloads(listing),
                 new Thumbnails(parsers, thumbnails, config.allowsUnconfinedConverters()), texts);
-        this.handlers = List.of(new FilesHandler(files),
+        this.handlers = List.of(new FilesHandler(files, new PartRoutes(new SyncUploads(directory, database))),
                 new ChangesHandler(new ChangeFeed(database), access.authenticator()),
                 new LinkHandler(files, access.links(database), traffic.rateLimit()));
         this.blobs = new Blobs(drives, responder, access.authenticator(), config.protocols().sosStrict());

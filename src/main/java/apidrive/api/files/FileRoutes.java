@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 import apidrive.api.objects.UploadResource;
 import apidrive.common.gate.RequestClass;
@@ -44,7 +43,6 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /** What the routes of files and of shared links have in common: listings, downloads and uploads. */
 public abstract class FileRoutes implements Handler {
-    static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE");
     private static final String CACHE_CONTROL = "no-cache, no-transform";  // a new version has the same URL
     private static final String CACHE_FOR_A_DAY = "max-age=86400, immutable";
 
@@ -136,10 +134,7 @@ public abstract class FileRoutes implements Handler {
     final WrittenVersion write(FileRequest request, Drive drive) throws IOException {
         request.allowOnly("root", "copies", "ack", "check");
         HttpServletRequest http = request.http();
-        UploadRequest sent = UploadRequest.of(http, "");  // the path gives the name, not Content-Disposition
-        Upload upload = new Upload(new LazyBody(http), sent.length(), sent.label().withFileName(request.path().name()),
-                MetadataHeaders.read(http), UploadPreconditions.ofSha256(sent.condition().expected()),
-                StatHeaders.read(http));
+        Upload upload = upload(request);
         if (!request.has("root")) {
             return withCopies(drive, request).write(request.path(), upload, request.condition());
         }
@@ -150,6 +145,15 @@ public abstract class FileRoutes implements Handler {
             throw drive.caller().limit().refusal();
         }
         return withCopies(drive, request).writeFromObject(request.path(), root, key, upload, request.condition());
+    }
+
+    /** Reads what a PUT says about the file. */
+    static Upload upload(FileRequest request) {
+        HttpServletRequest http = request.http();
+        UploadRequest sent = UploadRequest.of(http, "");  // the path gives the name, not Content-Disposition
+        return new Upload(new LazyBody(http), sent.length(), sent.label().withFileName(request.path().name()),
+                MetadataHeaders.read(http), UploadPreconditions.ofSha256(sent.condition().expected()),
+                StatHeaders.read(http));
     }
 
     /** Applies the write concern that the client asks for with the parameters {@code copies} and {@code ack}. */

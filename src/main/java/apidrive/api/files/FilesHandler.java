@@ -37,13 +37,16 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /** Serves files and folders by their paths or ids. */
 public final class FilesHandler extends FileRoutes {
-    public FilesHandler(Parts parts) {
+    private final PartRoutes resumable;
+
+    public FilesHandler(Parts parts, PartRoutes resumable) {
         super(parts);
+        this.resumable = resumable;
     }
 
     @Override
     public Map<String, Set<String>> methods() {
-        return Map.of(FileUrl.PATH + "/{space}/{path}", METHODS);
+        return Map.of(FileUrl.PATH + "/{space}/{path}", Set.of("GET", "HEAD", "PUT", "POST", "PATCH", "DELETE"));
     }
 
     /** Handles a request. A client that sends no secret is given one, so that it can change its public files later. */
@@ -67,8 +70,9 @@ public final class FilesHandler extends FileRoutes {
             Answer answer = switch (http.getMethod()) {
                 case "PUT" -> put(request, drive, isPublic ? shownSecret : null);
                 case "POST" -> change(request, drive, shownSecret);
-                case "DELETE" -> delete(request, drive);
-                default -> get(request, drive);
+                case "PATCH" -> resumable.append(request, drive);
+                case "DELETE" -> request.has("upload") ? resumable.abort(request, drive) : delete(request, drive);
+                default -> request.has("upload") ? resumable.describe(request, drive) : get(request, drive);
             };
             return isPublic ? answer : asPrivate(answer);
         } catch (ProblemException e) {
@@ -175,7 +179,8 @@ public final class FilesHandler extends FileRoutes {
         if (request.isSet("check")) {
             return check(request, drive);
         }
-        WrittenVersion written = write(request, drive);
+        WrittenVersion written =
+                request.has("upload") ? resumable.complete(request, drive, upload(request)) : write(request, drive);
         return request.answer(written.isNew() ? 201 : 200, FileDocuments.file(path.name(), written.version())
                 .with("Path", path.toString()).with("Secret", written.isNew() ? secret : null))
                 .with("ETag", FileDocuments.tag(written.version())).with("Location", FileUrl.of(request.http(), path));

@@ -52,7 +52,7 @@ public final class LinkHandler extends FileRoutes {
 
     @Override
     public Map<String, Set<String>> methods() {
-        return Map.of(PATH + "/{secret}/{path}", METHODS);
+        return Map.of(PATH + "/{secret}/{path}", Set.of("GET", "HEAD", "PUT", "POST", "DELETE"));
     }
 
     @Override

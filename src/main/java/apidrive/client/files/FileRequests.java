@@ -136,8 +136,12 @@ public final class FileRequests {
     }
 
     ServerResponse get(DrivePath path, String query) throws InterruptedException {
-        return await(http.exchange("GET", url(path, query), BodyPublishers.noBody(), headers(Map.of()),
-                MAX_ANSWER_BYTES));
+        return await(request("GET", path, query));
+    }
+
+    /** Sends a request without a body. */
+    public CompletableFuture<ServerResponse> request(String method, DrivePath path, String query) {
+        return http.exchange(method, url(path, query), BodyPublishers.noBody(), headers(Map.of()), MAX_ANSWER_BYTES);
     }
 
     ServerResponse await(CompletableFuture<ServerResponse> exchange) throws InterruptedException {

@@ -68,15 +68,16 @@ public final class PartJoiner {
         UncommittedObject chunks = services.writer().writeEncrypted(list, ObjectHasher.ofPrivate(list.hasher()),
                 encoding, UploadPreconditions.NONE, Label.NONE, terms);
         StoredObject file =
-                new StoredObject(chunks.object().root(), chosen.size(), digests(chosen).withSha1(sha1), label);
+                new StoredObject(chunks.object().root(), chosen.size(), digests(chosen.parts()).withSha1(sha1), label);
         return new StoredUpload(new VersionDraft(chunks.pin().id(), file,
                 Optional.of(new PrivateContent(encoding, tag)), upload.settings().metadata()), Optional.of(chunks));
     }
 
-    private static ObjectDigests digests(Multiparts.WithParts chosen) {
+    /** Returns the composite hash that a file with these parts has. */
+    public static ObjectDigests digests(List<Multipart.Part> parts) {
         MessageDigest composite = Digest.begin("SHA-256");
-        chosen.parts().forEach(part -> composite.update(part.sha256().bytes()));
-        return ObjectDigests.ofParts(composite.digest(), chosen.parts().size());
+        parts.forEach(part -> composite.update(part.sha256().bytes()));
+        return ObjectDigests.ofParts(composite.digest(), parts.size());
     }
 
     private static List<PartList.Part> objects(Multiparts.WithParts chosen) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -62,22 +63,34 @@ class DirectUploadsIT extends PageFixture {
     }
 
     @Test
-    void an_upload_goes_on_after_the_connection_broke() throws IOException {
-        Path film = file("broken.bin", 8 * MB, 2);
+    void an_upload_goes_on_after_a_broken_connection_and_a_closed_page() throws IOException {
+        Path film = file("broken.bin", 24 * MB, 2);
         try (TcpProxy proxy = new TcpProxy(drive.uri(""))) {
             proxy.throttle(4 * MB);
             upload(proxy.uri("/"), film);
-            browser.await("a part of the file", () -> proxy.sent() > 2 * MB);
+            awaitMore(proxy, 2 * MB);
+            // The browser itself may repeat a request whose connection broke.
+            for (int breaks = 0; breaks < 4 && count("multipart_upload") == 0; breaks++) {
+                proxy.disconnect();
+                awaitMore(proxy, 2 * MB);
+            }
+            assertThat(count("multipart_upload")).isOne();
+            awaitMore(proxy, 8 * MB);
+            browser.open(proxy.uri("/drive/?closed"));
+            browser.await("a stored part", () -> count("part WHERE upload IS NOT NULL") > 0);
+            long beforeRest = proxy.sent();
 
-            proxy.disconnect();
+            upload(proxy.uri("/"), film);
 
             awaitStored(film);
+            assertThat(proxy.sent() - beforeRest).isLessThan(20 * MB);
         }
+        assertThat(chunks()).as("the list of parts").isEqualTo(chunksBefore + 1);
     }
 
     @Test
     void a_proxy_that_limits_bodies_gets_smaller_requests() throws IOException {
-        Path film = file("limited.bin", 7 * MB, 3);
+        Path film = file("limited.bin", 8 * MB, 3);
         try (FaultProxy proxy = new FaultProxy(drive.uri(""))) {
             proxy.inject((exchange, body) -> {
                 if (body.length > 3 * MB) {
@@ -90,11 +103,38 @@ class DirectUploadsIT extends PageFixture {
 
             awaitStored(film);
         }
+        assertThat(chunks()).as("the list of parts").isEqualTo(chunksBefore + 1);
+    }
+
+    @Test
+    void a_file_that_came_in_parts_is_not_stored_twice() throws IOException {
+        Path film = file("again.bin", 5 * MB, 4);
+        byte[] bytes = Files.readAllBytes(film);
+        files.call("PATCH", "again.bin?upload=a", Arrays.copyOf(bytes, 2 * MB), "Upload-Offset", "0").is(204);
+        files.call("PATCH", "again.bin?upload=a", Arrays.copyOfRange(bytes, 2 * MB, bytes.length),
+                "Upload-Offset", Integer.toString(2 * MB)).is(204);
+        browser.clearLogsAndOpen(drive.uri("/drive/#files/mara/"));
+        browser.find("#upload-files");
+        files.put("again.bin?upload=a&size=" + bytes.length, "").is(201);
+
+        browser.choose("#upload-files", film);
+
+        awaitStored(film);
+        assertThat(files.read("")).doesNotContain("(2)");
     }
 
     private static void upload(URI server, Path file) {
         browser.clearLogsAndOpen(server.resolve("/drive/#files/mara/"));
         browser.choose("#upload-files", file);
+    }
+
+    private static void awaitMore(TcpProxy proxy, long bytes) {
+        long before = proxy.sent();
+        browser.await("more of the file", () -> proxy.sent() > before + bytes);
+    }
+
+    private static long count(String rows) {
+        return drive.directory().number("SELECT count(*) FROM directory." + rows);
     }
 
     private static void awaitStored(Path file) throws IOException {

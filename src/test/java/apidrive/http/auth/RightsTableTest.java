@@ -134,6 +134,7 @@ class RightsTableTest {
             write   | POST store, POST batch/store, PUT chunk, POST chunk, PUT chunk/{id}, POST shares/qr
             write   | PUT object, POST object, DELETE object/{root}, POST upload, PATCH upload/{id}, DELETE upload/{id}
             write   | PUT files/{space}/{path}, POST files/{space}/{path}, DELETE files/{space}/{path}
+            write   | PATCH files/{space}/{path}
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
             account | GET shares/rules, GET shares/links, PATCH shares/{id}
             session | GET account/news, POST account/news/seen, GET account/notifications, PUT account/notifications

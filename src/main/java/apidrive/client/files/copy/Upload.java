@@ -36,8 +36,8 @@ import apidrive.common.problem.Problem;
 
 /**
  * Copies a local file to the drive. A small file is sent in one request. If the file is large or that request fails,
- * it is sent as a resumable upload, and appears on the drive once the upload is complete. A resumable upload writes
- * chunks, so a file that goes to the object store first tries a {@link DirectPut}.
+ * it is sent as a resumable upload, and appears on the drive once the upload is complete. That upload writes
+ * chunks, so a file that goes to the object store is sent by a {@link DirectPut} instead.
  */
 public final class Upload {
     private static final long MAX_SINGLE_REQUEST_BYTES = 16 << 20;
@@ -78,8 +78,9 @@ public final class Upload {
             ServerResponse check = DriveFiles.requireSuccess(target, new RetryPolicy(retryTimeout).send(files.server(),
                     () -> requests.put(target, "?check&size=" + storedSize, BodyPublishers.noBody(), extra)));
             Path journal = journal(source, target);
-            boolean isDirect = check.headers().firstValue(DirectPut.HEADER).isPresent() && !Files.exists(journal);
-            if (!isDirect || !tryDirectly(bytes, target, extra, progress)) {
+            if (check.headers().firstValue(DirectPut.HEADER).isPresent() && !Files.exists(journal)) {
+                putDirectly(bytes, target, extra, progress);
+            } else {
                 putResumably(journal, bytes, target, extra, progress);
             }
         } catch (ObjectPut.OverQuota e) {  // one request counts only against the file's space, which has room
@@ -102,19 +103,23 @@ public final class Upload {
                 source.toRealPath().toString(), target.toString());
     }
 
-    /** Returns false if the file is too large for one request, also for a proxy, or a retry may help. */
-    private boolean tryDirectly(UploadSource bytes, DrivePath target, Map<String, String> extra, Progress progress)
+    /** One request is tried first, because a file in parts has more rows and no SHA-256. */
+    private void putDirectly(UploadSource bytes, DrivePath target, Map<String, String> extra, Progress progress)
             throws IOException, InterruptedException {
-        if (bytes.size() > DirectPut.MAX_REQUEST_BYTES) {
-            return false;
+        DirectPut direct = new DirectPut(files, bytes, target, progress, retryTimeout);
+        if (direct.isWorthOneRequest()) {
+            String sha256 = bytes.sha256();
+            Predicate<ServerResponse> needsParts =
+                    answer -> isTransient(answer) || answer.status() == Problem.TOO_LARGE.status();
+            if (succeeds(target, direct.sendWhole(headers(bytes, sha256, extra)), needsParts)
+                    || isStored(target, sha256)) {
+                return;
+            }
         }
-        DirectPut direct = new DirectPut(requests, bytes, target, progress);
-        String sha256 = bytes.sha256();
-        boolean isStored = succeeds(target, direct.sendWhole(headers(bytes, sha256, extra)),
-                answer -> isTransient(answer) || answer.status() == Problem.TOO_LARGE.status())
-                || isStored(target, sha256);
-        direct.show(isStored ? bytes.size() : 0);
-        return isStored;
+        String tag = direct.sendParts();
+        Map<String, String> headers = new HashMap<>(extra);
+        bytes.mediaType().ifPresent(type -> headers.put("Content-Type", type));
+        DriveFiles.requireSuccess(target, writeOnce(target, tag, () -> direct.join(headers)));
     }
 
     private void putResumably(Path journal, UploadSource bytes, DrivePath target, Map<String, String> extra,
@@ -126,7 +131,8 @@ public final class Upload {
         ObjectPut.Done object = upload.put(bytes, journal, progress);
         Map<String, String> headers = headers(bytes, object.sha256(), extra);
         object.key().ifPresent(key -> headers.put(ObjectPut.KEY, key));
-        ServerResponse answer = link(target, object, headers);
+        ServerResponse answer =
+                writeOnce(target, object.sha256(), () -> requests.link(target, object.root(), headers));
         if (answer.isSuccess() || answer.problem().filter(Problem.DIGEST_MISMATCH::equals).isPresent()) {
             Files.delete(journal);
             if (isPrivate) {
@@ -137,14 +143,13 @@ public final class Upload {
     }
 
     /** Before each further attempt, looks whether the last one has succeeded, which would add a version twice. */
-    private ServerResponse link(DrivePath target, ObjectPut.Done object, Map<String, String> headers)
+    private ServerResponse writeOnce(DrivePath target, String tag, Supplier<CompletableFuture<ServerResponse>> write)
             throws InterruptedException {
-        Supplier<CompletableFuture<ServerResponse>> link = () -> requests.link(target, object.root(), headers);
         AtomicBoolean isRepeated = new AtomicBoolean();
-        return new RetryPolicy(retryTimeout).send(files.server(), () -> !isRepeated.getAndSet(true) ? link.get()
+        return new RetryPolicy(retryTimeout).send(files.server(), () -> !isRepeated.getAndSet(true) ? write.get()
                 : requests.confirmedHead(target)
-                        .thenCompose(head -> describes(head, object.sha256()) || isTransient(head)
-                                ? CompletableFuture.completedFuture(head) : link.get()));
+                        .thenCompose(head -> describes(head, tag) || isTransient(head)
+                                ? CompletableFuture.completedFuture(head) : write.get()));
     }
 
     /** Whether the file has these bytes, as it does if a request without an answer has succeeded. */
@@ -153,8 +158,8 @@ public final class Upload {
         return describes(head, sha256);
     }
 
-    private static boolean describes(ServerResponse head, String sha256) {
-        return head.isSuccess() && head.headers().allValues("ETag").contains('"' + sha256 + '"');
+    private static boolean describes(ServerResponse head, String tag) {
+        return head.isSuccess() && head.headers().allValues("ETag").contains('"' + tag + '"');
     }
 
     private static boolean isTransient(ServerResponse answer) {

@@ -2,6 +2,7 @@ package apidrive.directory.protocols.sync;
 
 import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.OFFSET_MISMATCH;
 
 import java.nio.ByteBuffer;
 import java.sql.Connection;
@@ -48,7 +49,7 @@ public record SyncUploads(Directory directory, Database database) {
     public boolean start(String name, List<FilePath> files, long length, Caller caller) {
         FilePath file = database.inSnapshot(connection -> firstWithRoom(connection, files, length, caller));
         UUID id = id(name, caller);
-        if (database.inSnapshot(connection -> find(connection, id, caller)).isPresent()) {
+        if (find(name, caller).isPresent()) {
             return false;
         }
         directory.run(Action.UPLOAD, top(file.space()), caller, change -> SyncUploadRows.insert(change, id, file,
@@ -58,8 +59,12 @@ public record SyncUploads(Directory directory, Database database) {
 
     /** Returns an upload without its parts. */
     public Multipart get(String name, Caller caller) {
-        return database.inSnapshot(connection -> find(connection, id(name, caller), caller))
-                .orElseThrow(Multipart::notFound);
+        return find(name, caller).orElseThrow(Multipart::notFound);
+    }
+
+    /** Like {@link #get}, but empty if there is no such upload. */
+    public Optional<Multipart> find(String name, Caller caller) {
+        return database.inSnapshot(connection -> find(connection, id(name, caller), caller));
     }
 
     /** Returns how many parts have arrived, without reading them. */
@@ -92,12 +97,30 @@ public record SyncUploads(Directory directory, Database database) {
         });
     }
 
+    /** Like {@link #room}, for a part that is {@linkplain #append appended}. Throws OFFSET_MISMATCH. */
+    public long roomAt(Multipart upload, long offset, Caller caller) {
+        database.run(connection -> requireSize(connection, upload, offset));
+        return room(upload, Long.toString(offset), caller);
+    }
+
+    /** Adds stored bytes as the last part. Throws OFFSET_MISMATCH unless the others have {@code offset} bytes. */
+    public Multipart.Part append(Multipart upload, long offset, VersionDraft bytes, Caller caller) {
+        return putPart(upload, Long.toString(offset), bytes, caller,
+                connection -> requireSize(connection, upload, offset));
+    }
+
     /** Adds stored bytes as a part, which replaces an earlier part of this name. Throws MALFORMED. */
     public Multipart.Part putPart(Multipart upload, String name, VersionDraft bytes, Caller caller) {
+        return putPart(upload, name, bytes, caller, connection -> { });
+    }
+
+    private Multipart.Part putPart(Multipart upload, String name, VersionDraft bytes, Caller caller,
+            Database.Step check) {
         return directory.change(Action.UPLOAD, top(upload.key().space()), caller, change -> {
             Connection connection = change.connection();
             requireWritable(connection, file(upload), caller);
             MultipartRows.lock(change, upload.space(), upload.id());
+            check.on(connection);
             int number = SyncUploadRows.number(connection, upload, name);
             Multipart.Part part = PartRows.put(change, upload, number, bytes, Map.of());
             SyncUploadRows.setName(connection, upload, part, name);
@@ -172,6 +195,13 @@ public record SyncUploads(Directory directory, Database database) {
         return Optional.of(upload).filter(any -> file.rights().has(file.rightToWrite()));
     }
 
+    private static void requireSize(Connection connection, Multipart upload, long offset) throws SQLException {
+        long size = PartRows.sizeOfOthers(connection, upload, 0);  // no part has this number
+        if (size != offset) {
+            throw OFFSET_MISMATCH.because("the upload has " + size + " bytes, not " + offset);
+        }
+    }
+
     private static FilePath firstWithRoom(Connection connection, List<FilePath> files, long length, Caller caller)
             throws SQLException {
         for (FilePath file : files) {
@@ -192,7 +222,7 @@ public record SyncUploads(Directory directory, Database database) {
     }
 
     private static UUID id(String name, Caller caller) {
-        UUID owner = caller.credential().or(caller::account).orElseThrow();
+        String owner = caller.credential().or(caller::account).map(UUID::toString).orElse(caller.name());
         ByteBuffer hash = ByteBuffer.wrap(Digest.ofText(owner + name).bytes());
         return new UUID(hash.getLong(), hash.getLong());
     }
