@@ -20,7 +20,6 @@ services:
       - node:/var/lib/apidrive   # all files and the keys
       # - ./tls:/tls:ro   # a folder, so that renewed files arrive; user 10001 must be able to read them
     read_only: true
-    tmpfs: ["/tmp"]
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     shm_size: 256m   # for the files of parser processes

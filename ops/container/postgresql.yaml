@@ -44,7 +44,6 @@ services:
     volumes:
       - node:/var/lib/apidrive   # the keys: the database cannot be used without them
     read_only: true
-    tmpfs: ["/tmp"]
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     shm_size: 256m   # for the files of parser processes

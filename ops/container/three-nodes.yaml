@@ -17,7 +17,6 @@ x-node: &node
   image: apidrive
   pull_policy: never
   read_only: true
-  tmpfs: ["/tmp"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   shm_size: 256m   # for the files of parser processes
