@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -69,6 +70,9 @@ public final class DirectoryRestore {
                     requireUnused(network, isStalled);
                 }
                 describeLoss(dump, isPresent);
+                if (id.isPresent()) {  // bytes are kept for the newest dump, whatever its age
+                    warnOfAge(dump);
+                }
                 if (isStalled && new EmbeddedDirectory(tool.config().data()).exists()) {
                     out.println("This machine has a copy of the directory, which will be set aside. It is probably "
                             + "later than the dump: 'apidrive directory take-over' uses it instead.");
@@ -173,6 +177,15 @@ public final class DirectoryRestore {
         if (!lost.revocations().isEmpty()) {
             out.println("These may have taken rights away. Repeat them after the restore:");
             lost.revocations().forEach(line -> out.println("  " + line));
+        }
+    }
+
+    private void warnOfAge(SignedDump dump) {
+        Instant keptSince = Instant.now().minus(tool.config().directory().restoreWindow());
+        if (dump.at().isBefore(keptSince)) {
+            out.println("Warning: this dump is older than the restore window. Files come back without their contents "
+                    + "if they were deleted or moved to another store between it and " + Formats.utc(keptSince)
+                    + ". If the drive got or left an object store in that time, those are all its large files.");
         }
     }
 

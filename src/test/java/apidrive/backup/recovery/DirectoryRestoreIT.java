@@ -135,7 +135,8 @@ class DirectoryRestoreIT {
         assertThat(lone.web().get(PUBLIC + "late").status()).isEqualTo(200);
         String said = lone.restore(early);
 
-        assertThat(said).contains("has 1 later changes of files", "revoke-token phone");
+        assertThat(said).contains("has 1 later changes of files", "revoke-token phone",
+                "older than the restore window");
         lone.awaitFile("early");
         assertThat(lone.web().get(PUBLIC + "late").status()).isEqualTo(404);
         assertThat(ada.get("/api/drive/files/ada/").status()).isEqualTo(401);
@@ -177,7 +178,7 @@ class DirectoryRestoreIT {
             lone.stop();
             lone.database.execute("DROP SCHEMA directory CASCADE");
 
-            lone.restore(dump);
+            assertThat(lone.restore(dump)).doesNotContain("Warning");
 
             TestClient restored = lone.start().web().basic(password);
             assertThat(restored.get("/api/drive/files/ada/deleted").bytes()).isEqualTo(large);
