@@ -42,13 +42,17 @@ const setUpCard = (reload) =>
     ], reload));
 
 function statusCard(status, reload) {
-  const { Store, StoredBytes, OwnPolicies, IsSetByOperator } = status;
+  const { Store, StoredBytes, OwnPolicies, IsSetByOperator, LacksPieces } = status;
   return card(headline(Store),
     el('div', { class: 'stack' }, el('p', {}, promise(status)),
       Store?.FailingSince
         && el('p', { class: 'bad', 'data-key': 'failure' },
           `The store has not worked since ${exactTime(Store.FailingSince)}. ${sentence(Store.Error)} `,
-          'Its files cannot be read until it is back.'), progress(status),
+          'Its files cannot be read until it is back.'),
+      LacksPieces
+        && el('p', { class: 'bad', 'data-key': 'lacking' },
+          'The bucket lacks parts of files, so these can be neither read nor moved. ', el('code', {}, 'apidrive fsck'),
+          ' names them.'), progress(status),
       Store && facts([
         ['State', Store.FailingSince ? pill('bad', 'Not working') : pill('', 'Working')],
         ['Address', Store.Settings.Url],
@@ -105,7 +109,8 @@ const actions = (store, reload) =>
 function change(title, store, reload) {
   const dialog = openDialog(title);
   dialog.show(storeForm(store.Settings, [
-    el('p', { class: 'hint' }, 'The drive copies nothing to another bucket, so copy all objects there first.'),
+    el('p', { class: 'hint' },
+      'The drive copies nothing to another bucket, so copy all objects there: now, and again after you have saved.'),
     option('The old bucket is lost', { type: 'checkbox', name: 'AcceptsMissing' },
       'Accept a bucket that lacks the files. Only a backup brings them back.'),
   ], () => {

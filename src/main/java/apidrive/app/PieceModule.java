@@ -18,10 +18,11 @@ import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.directory.base.connection.DirectoryConnection;
 import apidrive.directory.base.connection.JobLock;
-import apidrive.directory.features.store.ServerStripes;
 import apidrive.directory.features.store.StoreProblemsJob;
 import apidrive.directory.features.store.StoreVerification;
 import apidrive.directory.features.store.Stores;
+import apidrive.directory.features.store.StripesToCheck;
+import apidrive.directory.files.content.Contents;
 import apidrive.piece.DeletionGuards;
 import apidrive.piece.PieceCheck;
 import apidrive.piece.PieceJobs;
@@ -64,7 +65,7 @@ final class PieceModule implements AutoCloseable {
         PieceTables tables = PieceTables.of(context.directoryDatabase(), context.config());
         StripeReader stripes = new StripeReader(tables.pieces(), connector, clock);
         StripeWriter writer = new StripeWriter(tables.deletions(), connector, transfers);
-        LargePieces large = new LargePieces(tables.pieces(), tables.deletions(), stores::openLarge, parts, clock);
+        LargePieces large = tables.large(stores::openLarge, parts, clock);
         this.direct = new DirectUploads(tables.policies(), large);
         this.reader = new PieceReader(tables.sets(), tables.pieces(), stripes, large,
                 storage.local().service().blocks()::isBlocked, transfers);
@@ -76,7 +77,8 @@ final class PieceModule implements AutoCloseable {
         this.problems = new StoreProblemsJob(database, context.directory().connection()::isUp, context.health());
         Stores rows = access.stores(database);
         this.verification = new StoreVerification(database, tables.pieces(), clock);
-        this.check = new PieceCheck(new ServerStripes(database), tables.pieces(), stripes);
+        this.check = new PieceCheck(new StripesToCheck(database), tables.pieces(), stripes,
+                new Contents(database)::name);
         this.directoryConnection = context.directory().connection();
         this.resources = List.of(new SpaceStorageResource(access.authenticator(), spaces, rows, verification),
                 new SharedStoreResource(access.authenticator(), rows, verification));
@@ -104,7 +106,7 @@ final class PieceModule implements AutoCloseable {
         return problems;
     }
 
-    /** The part of fsck for pieces on servers. */
+    /** The part of fsck for pieces. */
     Check check() {
         return check;
     }
@@ -145,9 +147,9 @@ final class PieceModule implements AutoCloseable {
         PieceTables tables = PieceTables.of(lock.database(), context.config());
         StripeReader stripes = new StripeReader(tables.pieces(), stores::open, clock);
         StripeWriter writer = new StripeWriter(tables.deletions(), stores::open, transfers);
-        LargePieces large = new LargePieces(tables.pieces(), tables.deletions(), stores::openLarge, parts, clock);
+        LargePieces large = tables.large(stores::openLarge, parts, clock);
         List<Job> locked = new ArrayList<>(List.of(new ServerListJob(tables, stores::servers, network::isReachable),
-                new ObjectStoreScrub(tables.stores(), large)));
+                new ObjectStoreScrub(large)));
         locked.addAll(new PieceJobs(tables, stores::open, stripes, writer, transfers, clock).create(
                 new PieceMover(tables, storage.objects().reader(), reader, stripes, writer, large, clock),
                 new RepairDelays(context.config().network().healDelay(), directory.storeRepairDelay()),

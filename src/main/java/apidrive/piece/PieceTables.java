@@ -1,6 +1,8 @@
 package apidrive.piece;
 
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.Executor;
 
 import apidrive.common.config.NodeConfig;
 import apidrive.common.sql.Database;
@@ -11,6 +13,8 @@ import apidrive.directory.features.store.PieceSets;
 import apidrive.directory.features.store.Pieces;
 import apidrive.directory.features.store.StoragePolicies;
 import apidrive.directory.features.store.StoreStates;
+import apidrive.piece.large.LargePieces;
+import apidrive.piece.large.LargeStore;
 
 /** The tables of the directory that the jobs for pieces use. */
 public record PieceTables(StoreStates stores, StoragePolicies policies, PieceSets sets, Pieces pieces,
@@ -25,5 +29,10 @@ public record PieceTables(StoreStates stores, StoragePolicies policies, PieceSet
                 new PieceSets(directory, restoreWindow), new Pieces(directory, restoreWindow),
                 new PieceDeletions(directory), new ChunkReleases(directory, restoreWindow, hasDumps),
                 new ObjectStoreSums(directory));
+    }
+
+    /** Returns what the readers and writers of the object store share. */
+    public LargePieces large(LargeStore.Connector connector, Executor executor, InstantSource clock) {
+        return new LargePieces(pieces, deletions, stores, connector, executor, clock);
     }
 }

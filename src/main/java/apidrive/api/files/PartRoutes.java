@@ -11,6 +11,7 @@ import java.util.Optional;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.BulkFilter;
 import apidrive.common.wire.Document;
+import apidrive.directory.files.version.FileStat;
 import apidrive.directory.files.version.VersionDraft;
 import apidrive.directory.files.version.WrittenVersion;
 import apidrive.directory.protocols.multipart.Multipart;
@@ -40,18 +41,22 @@ public record PartRoutes(SyncUploads uploads) {
                 .with(OFFSET, Long.toString(parts.stream().mapToLong(Multipart.Part::size).sum()));
     }
 
-    /** Adds the body as a part; the first one begins the upload. Throws OFFSET_MISMATCH. */
+    /** Adds the body as a part; the first one begins the upload. Throws OFFSET_MISMATCH and DIGEST_MISMATCH. */
     Answer append(FileRequest request, Drive drive) throws IOException {
         request.allowOnly("upload");
         UploadRequest.requireUnencoded(request.http());
+        if (request.http().getHeader("Upload-Checksum") != null) {
+            throw MALFORMED.because("send the checksum of a part as Content-Digest");
+        }
+        Upload bytes = new Upload(untilBroken(new LazyBody(request.http())), -1, Label.NONE, Map.of(),
+                FileRoutes.upload(request).condition(), FileStat.NONE);
         long offset = FileRequest.number(OFFSET, String.valueOf(request.http().getHeader(OFFSET)), Long.MAX_VALUE);
         uploads.start(name(request), List.of(request.path()), 0, drive.caller());
         Multipart upload = uploads.get(name(request), drive.caller());
         Destination end = new Destination(request.path().space(), uploads.roomAt(upload, offset, drive.caller()),
                 () -> uploads.roomAt(upload, offset, drive.caller()));
-        Multipart.Part part = drive.parts()
-                .store(end, new Upload(untilBroken(new LazyBody(request.http())), -1, Label.NONE, Map.of()))
-                .commit(bytes -> uploads.append(upload, offset, bytes, drive.caller()));
+        Multipart.Part part =
+                drive.parts().store(end, bytes).commit(draft -> uploads.append(upload, offset, draft, drive.caller()));
         return Answer.of(204).with(OFFSET, Long.toString(offset + part.size()));
     }
 

@@ -83,6 +83,6 @@ public final class ObjectStoreResource {
         return new Document().with("Store", store.orElse(null))
                 .with("StoredBytes", total.storedBytes()).with("IncomingBytes", total.incomingBytes())
                 .with("OutgoingBytes", total.outgoingBytes()).with("OwnPolicies", total.ownPolicies())
-                .with("IsSetByOperator", setup.isSetByOperator());
+                .with("IsSetByOperator", setup.isSetByOperator()).with("LacksPieces", setup.lacksPieces());
     }
 }

@@ -169,8 +169,7 @@ public final class BackupRestore {
         ExecutorService threads = Executors.newCachedThreadPool(Threads.named("apidrive-restore"));
         try (ObjectStoreAccess access = new ObjectStoreAccess(config, directory);
              Progress progress = console.progress("fill the object store", 0)) {
-            LargePieces large =
-                    new LargePieces(tables.pieces(), tables.deletions(), access, threads, InstantSource.system());
+            LargePieces large = tables.large(access, threads, InstantSource.system());
             return new PieceRestore(point, new RestoreRows(directory), large).run(store.get(), progress,
                     (pin, cause) -> warnOfMissing(new Contents(directory).name(pin), cause, progress));
         } catch (ProblemException e) {

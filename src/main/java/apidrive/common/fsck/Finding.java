@@ -30,7 +30,7 @@ public record Finding(Kind kind, String subject, String detail, Optional<Runnabl
         PIN_MISSING,
         /** The bytes of a file that is stored in the directory do not match their hash. */
         INLINE_DAMAGED,
-        /** A server has lost or changed a piece. */
+        /** A server or the object store has lost or changed a piece. */
         PIECE_DAMAGED,
         /** A chunk's pin flag or pin checksum does not match its pins. */
         PIN_MARK_WRONG,

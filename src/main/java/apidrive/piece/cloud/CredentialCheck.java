@@ -55,8 +55,8 @@ record CredentialCheck(ByteStore store) {
     }
 
     /**
-     * Tries all calls that the object store of the drive gets. It must have one of {@code pieces}, unless there are
-     * none: otherwise it is probably another bucket.
+     * Tries all calls that the object store of the drive gets. It must have all {@code pieces}: otherwise it is
+     * another bucket, or an unfinished copy.
      */
     static void checkObjectStore(S3LargeStore store, List<UUID> pieces) {
         new CredentialCheck(store).checkNew();
@@ -72,9 +72,8 @@ record CredentialCheck(ByteStore store) {
         } finally {
             step("a test piece cannot be deleted", () -> store.delete(key));
         }
-        step("the existing files cannot be read", () -> require(
-                pieces.isEmpty() || pieces.stream().anyMatch(piece -> has(store, piece)),
-                "they are not in this bucket; copy them there first"));
+        step("the existing files cannot be read", () -> require(pieces.stream().allMatch(piece -> has(store, piece)),
+                "some are not in this bucket; copy all objects there first"));
     }
 
     private static boolean has(LargeStore store, UUID key) {

@@ -14,8 +14,8 @@ import apidrive.directory.features.store.Store;
 /**
  * Writes the encrypted bytes of one object to the object store, piece by piece. The deletion of each key is scheduled
  * before its first byte is sent, and postponed while bytes arrive. The transaction that records the pieces cancels it,
- * so neither a crash nor a refused commit leaves bytes behind. Methods throw STORE_UNAVAILABLE, STORE_FULL and BUSY.
- * For one thread, which must close it.
+ * so neither a crash nor a refused commit leaves bytes behind. An upload fails if the store gets another address
+ * meanwhile. Methods throw STORE_UNAVAILABLE, STORE_FULL and BUSY. For one thread, which must close it.
  */
 public final class DirectUpload implements AutoCloseable {
     private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(30);  // well within the claim of a move
@@ -57,6 +57,7 @@ public final class DirectUpload implements AutoCloseable {
     /** Returns the pieces in order, once the store has confirmed them. The caller must record them next. */
     public List<Piece> finish() {
         LargePieces.hidingDetails(this::endPiece);
+        large.requireUnchanged(store);
         isFinished = true;
         return List.copyOf(written);
     }
@@ -76,7 +77,8 @@ public final class DirectUpload implements AutoCloseable {
         Piece.Place place = new Piece.Place(store, UUID.randomUUID());
         large.deletions().schedule(List.of(place), deadline());
         places.add(place);
-        current = new LargePieceWriter(large.stores().open(store.address()), place, large.executor());
+        current = new LargePieceWriter(large.stores().open(store.address()), place, large.executor(),
+                () -> large.requireUnchanged(store));
     }
 
     private void endPiece() {

@@ -1,11 +1,16 @@
 package apidrive.piece.large;
 
+import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 import apidrive.common.job.Futures;
 import apidrive.common.wire.Chunk;
@@ -20,6 +25,7 @@ import apidrive.directory.features.store.Piece;
 final class LargePieceWriter implements AutoCloseable {
     static final int PART_BYTES = 8 << 20;  // S3 wants at least 5 MiB
     private static final int MAX_IN_FLIGHT = 4;  // parts: with the one being filled, 40 MiB of temporary files
+    private static final long DELAY_SECONDS = 3;
 
     private record Sending(PartFile file, CompletableFuture<String> tag) {
     }
@@ -27,6 +33,7 @@ final class LargePieceWriter implements AutoCloseable {
     private final LargeStore store;
     private final Piece.Place place;
     private final Executor executor;
+    private final Runnable onDelay;
     private final Deque<Sending> inFlight = new ArrayDeque<>();
     private final List<String> tags = new ArrayList<>();
     private final List<Digest> leaves = new ArrayList<>();
@@ -35,10 +42,12 @@ final class LargePieceWriter implements AutoCloseable {
     private String upload;  // null before the second part
     private int size;
 
-    LargePieceWriter(LargeStore store, Piece.Place place, Executor executor) {
+    /** {@code onDelay} runs every few seconds while the store keeps this waiting, and may give up by throwing. */
+    LargePieceWriter(LargeStore store, Piece.Place place, Executor executor, Runnable onDelay) {
         this.store = store;
         this.place = place;
         this.executor = executor;
+        this.onDelay = onDelay;
     }
 
     /** Adds the next bytes, unless the piece {@link #isFull}. Each leaf but the last has 64 KiB. */
@@ -62,10 +71,10 @@ final class LargePieceWriter implements AutoCloseable {
     /** Returns the piece once the store has confirmed all its bytes. At least one leaf must have been added. */
     Piece finish() {
         if (upload == null) {
-            store.put(place.key(), filling.body());
+            await(CompletableFuture.runAsync(() -> store.put(place.key(), filling.body()), executor));
         } else {
             sendPart();
-            inFlight.forEach(part -> tags.add(Futures.join(part.tag())));
+            inFlight.forEach(part -> tags.add(await(part.tag())));
             store.completeUpload(place.key(), upload, tags);
         }
         return piece();
@@ -107,9 +116,24 @@ final class LargePieceWriter implements AutoCloseable {
         if (inFlight.size() <= MAX_IN_FLIGHT && !oldest.tag().isDone()) {
             return new PartFile();
         }
-        tags.add(Futures.join(oldest.tag()));
+        tags.add(await(oldest.tag()));
         inFlight.remove();
         oldest.file().clear();
         return oldest.file();
+    }
+
+    private <T> T await(CompletableFuture<T> request) {
+        while (true) {
+            try {
+                return request.get(DELAY_SECONDS, TimeUnit.SECONDS);
+            } catch (TimeoutException e) {
+                onDelay.run();
+            } catch (ExecutionException e) {
+                throw Futures.cause(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw STORE_UNAVAILABLE.because("the upload was interrupted", e);
+            }
+        }
     }
 }

@@ -17,6 +17,7 @@ import apidrive.directory.features.store.Piece;
 import apidrive.directory.features.store.PieceDeletions;
 import apidrive.directory.features.store.Pieces;
 import apidrive.directory.features.store.Store;
+import apidrive.directory.features.store.StoreStates;
 import apidrive.object.read.RangeReader;
 import apidrive.object.read.StoredBytes;
 import org.slf4j.Logger;
@@ -28,15 +29,15 @@ import org.slf4j.LoggerFactory;
  * @param executor   sends the parts of uploads; each upload gives it a few tasks at a time
  * @param isReadOnly for an export: reads record no damage, and ignore an outage that stopped nodes have recorded
  */
-public record LargePieces(Pieces pieces, PieceDeletions deletions, LargeStore.Connector stores, Executor executor,
-        InstantSource clock, boolean isReadOnly) {
+public record LargePieces(Pieces pieces, PieceDeletions deletions, StoreStates states, LargeStore.Connector stores,
+        Executor executor, InstantSource clock, boolean isReadOnly) {
 
     private static final Logger LOG = LoggerFactory.getLogger(LargePieces.class);
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    public LargePieces(Pieces pieces, PieceDeletions deletions, LargeStore.Connector stores, Executor executor,
-            InstantSource clock) {
-        this(pieces, deletions, stores, executor, clock, false);
+    public LargePieces(Pieces pieces, PieceDeletions deletions, StoreStates states, LargeStore.Connector stores,
+            Executor executor, InstantSource clock) {
+        this(pieces, deletions, states, stores, executor, clock, false);
     }
 
     /**
@@ -64,7 +65,8 @@ public record LargePieces(Pieces pieces, PieceDeletions deletions, LargeStore.Co
      */
     public void writeAgain(Piece piece, StoredBytes object, long from) throws IOException {
         Piece.Place place = piece.place().orElseThrow();
-        try (LargePieceWriter writer = new LargePieceWriter(stores.open(place.store().address()), place, executor);
+        LargeStore store = stores.open(place.store().address());
+        try (LargePieceWriter writer = new LargePieceWriter(store, place, executor, () -> { });
                 RangeReader range = object.openRange(from, from + piece.size())) {
             InputStream bytes = range.stream();
             for (int done = 0; done < piece.size(); done += Chunk.MAX_BYTES) {
@@ -97,6 +99,12 @@ public record LargePieces(Pieces pieces, PieceDeletions deletions, LargeStore.Co
         if (store.failure().isPresent() && !isReadOnly) {
             throw unavailable(null);
         }
+    }
+
+    /** Throws STORE_UNAVAILABLE if the store has begun to fail since it was read, or has another address now. */
+    void requireUnchanged(Store store) {
+        requireWorking(states.objectStore().filter(now -> now.address().equals(store.address()))
+                .orElseThrow(() -> unavailable(null)));
     }
 
     /** Runs requests to the store for a client. The store's address and errors are only for administrators. */

@@ -12,7 +12,6 @@ import apidrive.common.problem.ProblemException;
 import apidrive.directory.features.store.Piece;
 import apidrive.directory.features.store.PieceDeletions;
 import apidrive.directory.features.store.Store;
-import apidrive.directory.features.store.StoreStates;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,15 +28,13 @@ public final class ObjectStoreScrub implements Job {
     private static final Duration IDLE = Duration.ofSeconds(10);
     private static final int MAX_FAILURES = 60;  // ten minutes: a store that restarts may list before it can read
 
-    private final StoreStates states;
     private final LargePieces large;
     private Optional<UUID> listedUpTo = Optional.empty();  // empty between listings
     private Instant listedAt = Instant.MIN;
     private Instant sampledAt = Instant.MIN;
     private int failures;  // of reads, in a row
 
-    public ObjectStoreScrub(StoreStates states, LargePieces large) {
-        this.states = states;
+    public ObjectStoreScrub(LargePieces large) {
         this.large = large;
     }
 
@@ -53,7 +50,7 @@ public final class ObjectStoreScrub implements Job {
 
     @Override
     public Duration step(Instant now) {
-        Optional<Store> working = states.objectStore().filter(store -> store.failure().isEmpty());
+        Optional<Store> working = large.states().objectStore().filter(store -> store.failure().isEmpty());
         if (working.isEmpty()) {
             return IDLE;
         }
@@ -72,7 +69,7 @@ public final class ObjectStoreScrub implements Job {
             if (store.recheck() == Store.Recheck.NONE && listedAt.plus(INTERVAL).isAfter(now)) {
                 return false;
             }
-            states.setRecheck(store.id(), Store.Recheck.NONE);
+            large.states().setRecheck(store.id(), Store.Recheck.NONE);
             listedAt = now;
             listedUpTo = Optional.of(LargeStore.Keys.LOWEST);
         }

@@ -78,12 +78,25 @@ public final class ObjectStoreSetup implements Job {
         return !settings.isEmpty();
     }
 
-    /** Returns the result of the store's last health check. Reads one row. */
+    /** Returns the result of the store's last health check. Does not contact the store. */
     public Check check() {
         Optional<Store> store = states.objectStore();
-        return store.flatMap(Store::failure).map(failure -> Check.critical("The object store does not work",
-                        Phrases.sentence(failure.error()) + " Its files cannot be read until it is back."))
-                .orElse(Check.ok(store.isPresent() ? "The object store works" : "The drive has no object store"));
+        if (store.isEmpty()) {
+            return Check.ok("The drive has no object store");
+        }
+        Optional<Store.Failure> failure = store.get().failure();
+        if (failure.isPresent()) {
+            return Check.critical("The object store does not work",
+                    Phrases.sentence(failure.get().error()) + " Its files cannot be read until it is back.");
+        }
+        return lacksPieces() ? Check.critical("The object store lacks parts of files",
+                "`apidrive fsck` names the files. Put their objects back, or bring them back from a backup.")
+                : Check.ok("The object store works");
+    }
+
+    /** Whether a listing or a read has found that the store has lost or changed a part of a file. */
+    public boolean lacksPieces() {
+        return states.lacksLargePieces();
     }
 
     @Override

@@ -57,6 +57,7 @@ class FileAnswersTest {
                 call("POST", "a/copy?move=a/c/", null), web.post(path("a/b?trash")), call("POST", "a/b?trash", null),
                 call("GET", "?trash", null), call("POST", "?restore=999999", null), call("POST", "a/new", null),
                 call("POST", "a/new?trash", null, "If-Match", "\"0\""),
+                call("PATCH", "a/b?upload=1", DATA, "Upload-Offset", "0"),
                 call("DELETE", "a/", null), web.delete(path("a/new")),
                 call("DELETE", "a/new", null, "If-Match", "\"0\""),
                 call("DELETE", "a/new", null), call("DELETE", "a/new", null), call("DELETE", "", null));

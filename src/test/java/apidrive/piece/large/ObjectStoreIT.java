@@ -11,16 +11,21 @@ import static org.awaitility.Awaitility.await;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
 import java.io.SequenceInputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -223,7 +228,7 @@ class ObjectStoreIT {
         InputStream broken = new SequenceInputStream(new ByteArrayInputStream(LARGE), new BulkInput() {
             @Override
             protected int readSome(byte[] into, int offset, int length) throws IOException {
-                await().until(() -> unfinishedUploads() == 1);
+                await().until(() -> unfinishedUploads(bucket) == 1);
                 throw new IOException("the laptop was closed");
             }
         });
@@ -234,7 +239,7 @@ class ObjectStoreIT {
                  WHERE due_at BETWEEN now() AND now() + interval '10 minutes'""") > 0);
         endRestoreWindow();
 
-        await().until(() -> unfinishedUploads() == 0);
+        await().until(() -> unfinishedUploads(bucket) == 0);
         assertThat(files.status("GET", "broken")).isEqualTo(404);
     }
 
@@ -243,7 +248,7 @@ class ObjectStoreIT {
         InputStream late = new SequenceInputStream(new ByteArrayInputStream(LARGE), new BulkInput() {
             @Override
             protected int readSome(byte[] into, int offset, int length) {
-                await().until(() -> unfinishedUploads() == 1);
+                await().until(() -> unfinishedUploads(bucket) == 1);
                 node.directory().execute("UPDATE directory.piece_deletion SET is_started = true");
                 return -1;
             }
@@ -303,6 +308,9 @@ class ObjectStoreIT {
         assertThat(node.directory().number("""
                 SELECT count(*) FROM directory.piece_deletion
                  WHERE key = ? AND due_at > now() + interval '29 days'""", unknown)).isOne();
+        assertThat(administrator(node).ok("GET", STORE).get("LacksPieces", Boolean.class)).contains(true);
+        assertThat(administrator(node).json("POST", "/api/admin/fsck", "Part", "pieces").text())
+                .contains(space + "/lost").doesNotContain("/kept");
         files.delete("lost").is(204);
     }
 
@@ -359,6 +367,42 @@ class ObjectStoreIT {
         files.get("file").is(200);
     }
 
+    @Test
+    void refuses_an_unfinished_copy_of_the_bucket_and_an_upload_to_the_former_one() throws Exception {
+        try (TestNode drive = TestNode.start(); TestS3 ada = TestS3.on(drive, "ada");
+                TestBucket former = new TestBucket(host); TestBucket next = new TestBucket(host)) {
+            former.useAsObjectStore(drive);
+            TestClient own = ada.person().under(FILES + "ada/");
+            own.put("one", MEDIUM).is(201);
+            own.put("two", MEDIUM).is(201);
+            List<String> objects = former.objects();
+            copyObject(objects.get(0), former, next);
+            assertThatThrownBy(() -> next.useAsObjectStore(drive)).hasMessageContaining("not in this bucket");
+
+            copyObject(objects.get(1), former, next);
+            PipedOutputStream body = new PipedOutputStream();
+            InputStream sent = new PipedInputStream(body, MIB);
+            Future<Integer> late = CompletableFuture.supplyAsync(() -> own.stream("PUT", "late", sent).status());
+            body.write(LARGE);
+            await().until(() -> unfinishedUploads(former) > 0);
+            next.useAsObjectStore(drive);
+            body.close();
+
+            assertThat(late.get()).isEqualTo(503);
+            assertThat(own.get("two").bytes()).isEqualTo(MEDIUM);
+        }
+    }
+
+    @Test
+    void a_part_with_a_wrong_digest_is_refused() {
+        String digest = "sha-256=:" + Base64.getEncoder().encodeToString(Digest.of(MEDIUM).bytes()) + ":";
+
+        files.call("PATCH", "file?upload=1", LARGE, "Upload-Offset", "0", "Content-Digest", digest).is(422);
+        files.call("PATCH", "file?upload=1", MEDIUM, "Upload-Offset", "0", "Upload-Checksum", "sha1 AAAA").is(400);
+        files.call("PATCH", "file?upload=1", MEDIUM, "Upload-Offset", "0", "Content-Digest", digest).is(204);
+        files.delete("file?upload=1").is(204);
+    }
+
     private CompletedPart putPart(String name, String upload, int number, byte[] data) {
         return CompletedPart.builder().partNumber(number).eTag(s3.client().uploadPart(request -> request.bucket(name)
                 .key("parts").uploadId(upload).partNumber(number), RequestBody.fromBytes(data)).eTag()).build();
@@ -390,12 +434,17 @@ class ObjectStoreIT {
         });
     }
 
-    private static int unfinishedUploads() {
-        return bucket.s3().client().listMultipartUploads(request -> request.bucket(bucket.name())).uploads().size();
+    private static int unfinishedUploads(TestBucket in) {
+        return in.s3().client().listMultipartUploads(request -> request.bucket(in.name())).uploads().size();
     }
 
     private static byte[] object(String key) {
         return bucket.s3().client().getObjectAsBytes(request -> request.bucket(bucket.name()).key(key)).asByteArray();
+    }
+
+    private static void copyObject(String key, TestBucket from, TestBucket to) {
+        to.s3().client().putObject(request -> request.bucket(to.name()).key(key), RequestBody.fromBytes(
+                from.s3().client().getObjectAsBytes(request -> request.bucket(from.name()).key(key)).asByteArray()));
     }
 
     private static void putObject(String key, byte[] data) {

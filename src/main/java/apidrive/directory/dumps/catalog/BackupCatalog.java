@@ -17,6 +17,7 @@ import apidrive.common.sql.TimeLimit;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 import apidrive.directory.dumps.Dump;
+import apidrive.directory.features.store.PieceSet;
 
 /**
  * Lists all stored bytes that the directory needs, wherever they are: those of all versions, the trash, parts, objects
@@ -42,7 +43,7 @@ public final class BackupCatalog {
                            tree, received, copies, false
                       FROM directory.upload WHERE pin IS NOT NULL AND received > octet_length(tail)) AS item
               LEFT JOIN directory.piece_set ON (piece_set.space, piece_set.pin) = (item.space, item.pin) AND %s
-             ORDER BY key, is_in_object_store""".formatted(RestoreRows.SERVES_FROM_OBJECT_STORE);
+             ORDER BY key, is_in_object_store""".formatted(PieceSet.IS_ONLY_IN_OBJECT_STORE);
 
     private BackupCatalog() {
     }

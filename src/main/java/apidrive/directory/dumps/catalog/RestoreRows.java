@@ -17,10 +17,6 @@ import apidrive.directory.features.store.PieceSet;
 
 /** The state of a restore from a backup. While it has a row, no node uses the directory. */
 public final class RestoreRows {
-    /** The condition for a piece set in the object store whose object has no chunks. A restore keeps such sets. */
-    static final String SERVES_FROM_OBJECT_STORE =
-            "(location = 'object_store' AND state = 'active' AND release_at IS NULL)";
-
     private static final String BEGIN = "INSERT INTO directory.backup_restore (dump) VALUES (?)";
     private static final String READ = "SELECT dump, items FROM directory.backup_restore";
     private static final String ADVANCE = "UPDATE directory.backup_restore SET items = ?";
@@ -35,7 +31,7 @@ public final class RestoreRows {
     private static final String NEXT_LOST = """
             SELECT space, piece_set, stripe, pin FROM directory.piece JOIN directory.piece_set USING (space, piece_set)
              WHERE is_damaged AND (piece.space, piece.piece_set, stripe) > (?, ?, ?) AND %s
-             ORDER BY space, piece_set, stripe LIMIT 1""".formatted(SERVES_FROM_OBJECT_STORE);
+             ORDER BY space, piece_set, stripe LIMIT 1""".formatted(PieceSet.IS_ONLY_IN_OBJECT_STORE);
     private static final String DELETE_DELETIONS = "DELETE FROM directory.piece_deletion";
     private static final String LOSE_PIECES = """
             UPDATE directory.piece SET store = NULL, key = NULL, is_damaged = true
@@ -129,7 +125,7 @@ public final class RestoreRows {
             return false;
         }
         Array kept = connection.createArrayOf("uuid", missing.toArray());
-        Sql.run(connection, DELETE_SETS.formatted("pin <> ALL (?) AND NOT " + SERVES_FROM_OBJECT_STORE), kept);
+        Sql.run(connection, DELETE_SETS.formatted("pin <> ALL (?) AND NOT " + PieceSet.IS_ONLY_IN_OBJECT_STORE), kept);
         Sql.run(connection, DELETE_DELETIONS);
         Sql.run(connection, LOSE_PIECES, isRehearsal);
         Sql.run(connection, DELETE_STORES, isRehearsal);

@@ -6,6 +6,10 @@ import java.util.UUID;
 
 /** The pieces of one encrypted content or part in one layout. */
 public record PieceSet(int space, UUID id, Layout layout) {
+    /** The SQL condition for a set in the object store whose object has no chunks. */
+    public static final String IS_ONLY_IN_OBJECT_STORE =
+            "(location = 'object_store' AND state = 'active' AND release_at IS NULL)";
+
     /** The columns of {@code piece_set} that {@link #read} reads. */
     static final String COLUMNS = "space, piece_set, location, data_pieces, parity_pieces";
 

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 
 /** The stores of all spaces, as the background jobs read and update them. Thread-safe. */
 public final class StoreStates {
@@ -22,6 +23,9 @@ public final class StoreStates {
             UPDATE directory.store SET capacity = ?, used = ?, failing_since = NULL, error = NULL WHERE store = ?""";
     private static final String FAILING = """
             UPDATE directory.store SET failing_since = least(failing_since, ?), error = left(?, ?) WHERE store = ?""";
+    private static final String LOST = """
+            SELECT FROM directory.piece JOIN directory.piece_set USING (space, piece_set)
+             WHERE is_damaged AND %s LIMIT 1""".formatted(PieceSet.IS_ONLY_IN_OBJECT_STORE);
     private static final String RECHECK = "UPDATE directory.store SET recheck = lower(?) WHERE store = ?";
     private static final String DELETE_EMPTY = """
             DELETE FROM directory.store WHERE store = ?
@@ -51,6 +55,11 @@ public final class StoreStates {
     /** Returns the object store of the drive, also while it is being removed. */
     public Optional<Store> objectStore() {
         return database.autocommit(StoreRows::objectStore);
+    }
+
+    /** Whether the object store has lost or changed a piece of an object that has no chunks. */
+    public boolean lacksLargePieces() {
+        return database.inTransactionByIndex(connection -> Sql.exists(connection, LOST));
     }
 
     /** Returns the stores in this location that a space may use: its own and the shared ones, if usable. */

@@ -62,8 +62,11 @@ public final class Stores implements StoreSecrets {
     private static final String CHANGE_OBJECT_STORE = """
             UPDATE directory.store SET settings = ?::jsonb, is_draining = false, recheck = 'due'
              WHERE store = ? AND kind = 'object_store'""";
-    private static final String SAMPLE =
-            "SELECT DISTINCT key FROM directory.piece WHERE store = ? ORDER BY key LIMIT 5";
+    /** Keys are random, so this is a random sample. It has both ends, because programs copy a bucket in order. */
+    private static final String SAMPLE = """
+            (SELECT key FROM directory.piece WHERE store = ? AND NOT is_damaged ORDER BY key LIMIT 5)
+             UNION
+            (SELECT key FROM directory.piece WHERE store = ? AND NOT is_damaged ORDER BY key DESC LIMIT 5)""";
 
     /** A store to add. {@code zone} may be empty. */
     public record Draft(StoreAddress address, String name, String zone, Map<String, String> secrets) {
@@ -173,7 +176,7 @@ public final class Stores implements StoreSecrets {
 
     /** Returns the keys of a few pieces that a store should have. */
     public List<UUID> samplePieces(UUID store) {
-        return database.rows(SAMPLE, Sql::uuid, store);
+        return database.rows(SAMPLE, Sql::uuid, store, store);
     }
 
     @Override
