@@ -41,7 +41,7 @@ class UndoCommandsTest {
     @Test
     void a_dry_run_lists_every_change_and_makes_none() {
         Stream.of("deleted", "renamed", "changed", "same").forEach(name -> files.write("dry/" + name, "old"));
-        Instant before = Instant.now();
+        Instant before = node.now();
         ada.ok("rm", "drive:/dry/deleted");
         ada.ok("mv", "drive:/dry/renamed", "drive:/dry/\u001b[2J");
         Stream.of("changed", "new", "newer").forEach(name -> files.write("dry/" + name, "new"));
@@ -55,7 +55,7 @@ class UndoCommandsTest {
     @Test
     void a_rewind_names_what_is_shared_again_and_the_command_that_undoes_it() throws IOException {
         files.write("it's%0A%C3%A4/file", "old");
-        Instant before = Instant.now();
+        Instant before = node.now();
         files.write("it's%0A%C3%A4/file", "new");
         share(web, "ada/it's\nä/", "With", "bob");
 
