@@ -150,7 +150,7 @@ class EncryptionIT {
     void a_rewind_prints_plain_names_and_brings_a_file_back() {
         String folder = newFolder("rewound");
         ada.ok("cp", ada.file("text"), folder + "name");
-        Instant before = Instant.now();
+        Instant before = network.node(0).now();
         ada.ok("mv", folder + "name", folder + "locked");
 
         administrator.ok("PUT", "/api/admin/accounts/ada", "IsAdministrator", true);  // a member cannot rewind
