@@ -33,6 +33,6 @@ public record PieceTables(StoreStates stores, StoragePolicies policies, PieceSet
 
     /** Returns what the readers and writers of the object store share. */
     public LargePieces large(LargeStore.Connector connector, Executor executor, InstantSource clock) {
-        return new LargePieces(pieces, deletions, stores, connector, executor, clock);
+        return new LargePieces(pieces, deletions, stores, connector, executor, clock, false);
     }
 }

@@ -119,9 +119,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
 
     private String safety() {
         return switch (state()) {
-            case UNREADABLE -> isObjectStoreAway() ? "Large files cannot be read until the object store works again."
-                    : report.lost() > 0 ? "Some came back from a backup, but their bytes are gone."
-                    : "Some cannot be read until the storage that failed works again.";
+            case UNREADABLE -> unreadable();
             case DEGRADED -> report.unchecked() > 0 ? "Their copies are being checked after a restore."
                     : isIncomplete() ? "Some lack a copy or piece until the storage that failed is back or replaced."
                     : "A damaged piece was found, so all pieces in the same storage are being checked.";
@@ -130,6 +128,14 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
             case SAFE -> (haveOldFilesFewerCopies() ? "All files" : "They") + " survive the loss of any "
                     + (survivedLosses() == 1 ? "one " + noun() : survivedLosses() + " " + noun() + "s") + ".";
         };
+    }
+
+    private String unreadable() {
+        if (isObjectStoreAway()) {
+            return "Large files cannot be read until the object store works again.";
+        }
+        return report.lost() > 0 ? "Some came back from a backup, but their bytes are gone."
+                : "Some cannot be read until the storage that failed works again.";
     }
 
     private String unprotected() {

@@ -7,6 +7,9 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
 import java.util.UUID;
 
 import apidrive.api.s3.TestS3;
@@ -14,9 +17,13 @@ import apidrive.app.TestNode;
 import apidrive.backup.storage.BackupLocation;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
+import apidrive.common.config.ConfigReader;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.config.Settings;
 import apidrive.common.wire.Document;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestDatabase;
 
 /** Steps of the tests of backups. Each {@code admin} is a client whose paths are below {@code /api/admin/}. */
 public final class TestBackups {
@@ -57,6 +64,16 @@ public final class TestBackups {
     public static void awaitBackup(TestClient admin) {
         await().until(() -> admin.ok("GET", "backup-plan"),
                 plan -> !plan.get("IsWanted", Boolean.class).orElseThrow());
+    }
+
+    /** Returns the configuration of a command that opens {@code database}, with the data folder {@code folder}. */
+    public static NodeConfig config(Path folder, TestDatabase database, Map<String, String> settings) {
+        Map<String, String> environment = new HashMap<>(Map.of("APIDRIVE_DATA", folder.toString(),
+                "APIDRIVE_JDBC_URL", database.jdbcUrl(), "APIDRIVE_JDBC_USER", TestDatabase.RUNNER,
+                "APIDRIVE_JDBC_OWNER", TestDatabase.OWNER,
+                "APIDRIVE_MASTER_KEY_FILE", TestNode.MASTER_KEY_FILE.toString()));
+        settings.forEach((key, value) -> environment.put("APIDRIVE_" + key.toUpperCase().replace('-', '_'), value));
+        return ConfigReader.read(Settings.of(new Properties(), environment));
     }
 
     /** The node as the command reaches it. */

@@ -101,8 +101,7 @@ public final class Export {
             PieceTables tables = PieceTables.of(directory, config);
             ObjectStoreAccess objectStore = new ObjectStoreAccess(config, directory);
             cleanups.push(objectStore::close);
-            LargePieces large = new LargePieces(tables.pieces(), tables.deletions(), tables.stores(), objectStore,
-                    threads, InstantSource.system(), true);
+            LargePieces large = tables.large(objectStore, threads, InstantSource.system()).readOnly();
             PieceReader pieces = new PieceReader(tables.sets(), tables.pieces(),
                     new StripeReader(tables.pieces(), stored, InstantSource.system()), large, root -> false, threads);
             return new SpaceExport(tree, new ObjectReader(stored, null, READ_AHEAD, threads),

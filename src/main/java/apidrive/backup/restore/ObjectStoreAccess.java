@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.Optional;
 
 import apidrive.common.config.KeyFile;
 import apidrive.common.config.NodeConfig;
@@ -14,7 +13,6 @@ import apidrive.common.sql.Database;
 import apidrive.directory.base.secret.MasterKey;
 import apidrive.directory.features.policy.DrivePolicy;
 import apidrive.directory.features.store.StoreAddress;
-import apidrive.directory.features.store.StoreKind;
 import apidrive.directory.features.store.Stores;
 import apidrive.piece.cloud.CloudSettings;
 import apidrive.piece.cloud.Clouds;
@@ -42,8 +40,8 @@ final class ObjectStoreAccess implements LargeStore.Connector, AutoCloseable {
             clouds = new Clouds(config.clouds(), secrets, InstantSource.system());
         }
         Map<String, String> settings = config.clouds().objectStore();
-        return settings.isEmpty() ? clouds.openLarge(address) : clouds.openLarge(address.id(),
-                new CloudSettings(StoreKind.S3, name -> Optional.ofNullable(settings.get(name))));
+        return settings.isEmpty() ? clouds.openLarge(address)
+                : clouds.openLarge(address.id(), CloudSettings.ofBucket(settings));
     }
 
     @Override

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 
 import apidrive.backup.PointReader;
 import apidrive.client.cli.Progress;
@@ -61,13 +60,15 @@ record PieceRestore(PointReader point, RestoreRows rows, LargePieces large) {
             large.pieces().compareListing(store.id(), after, page.end(), page.keys());
             after = page.hasMore() ? page.end() : null;
         }
-        Supplier<Piece> suspects = () -> large.pieces().nextToVerify(store.id(), SUSPECT_BEFORE).orElse(null);
-        for (Piece piece = suspects.get(); piece != null; piece = suspects.get()) {
+        Optional<Piece> suspect = large.pieces().nextToVerify(store.id(), SUSPECT_BEFORE);
+        while (suspect.isPresent()) {
+            Piece piece = suspect.get();
             if (piece.isDamaged()) {
                 large.pieces().recordCheck(piece.place().orElseThrow(), false, large.clock().instant());
             } else {
                 large.verify(piece);
             }
+            suspect = large.pieces().nextToVerify(store.id(), SUSPECT_BEFORE);
         }
     }
 }

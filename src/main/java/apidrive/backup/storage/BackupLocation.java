@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
-import apidrive.directory.features.store.StoreKind;
 import apidrive.piece.cloud.CloudSettings;
 
 /**
@@ -53,7 +52,7 @@ public record BackupLocation(String name, String url, String region, String acce
         }
         Map<String, String> values = Map.of("Url", url, "Bucket", parts.group(1), "Region", region,
                 "AccessKey", accessKey, "SecretKey", secretKey);
-        CloudSettings settings = new CloudSettings(StoreKind.S3, key -> Optional.of(values.get(key)));
+        CloudSettings settings = CloudSettings.ofBucket(values);
         return new BucketTarget(name, settings.newAddress().settings(), settings.secrets(),
                 (parts.group(2) + "/").substring(1));
     }

@@ -237,29 +237,31 @@ public final class ObjectPut {
         }
         return BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> {
             try {
-                return new Part(file.open(offset), length, left -> onRead.accept(offset + length - left));
+                return new Part(file.open(offset), offset, offset + length, onRead);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }), length);
     }
 
-    /** The first bytes of a stream, up to a limit. */
+    /** A stream that is at {@code position} of the file, up to {@code end}. */
     private static final class Part extends BulkFilter {
-        private final LongConsumer onLeft;
-        private long left;
+        private final long end;
+        private final LongConsumer onRead;
+        private long position;
 
-        private Part(InputStream in, long length, LongConsumer onLeft) {
+        private Part(InputStream in, long position, long end, LongConsumer onRead) {
             super(in);
-            this.onLeft = onLeft;
-            this.left = length;
+            this.position = position;
+            this.end = end;
+            this.onRead = onRead;
         }
 
         @Override
         protected int readSome(byte[] into, int from, int length) throws IOException {
-            int read = left == 0 ? -1 : in.read(into, from, (int) Math.min(left, length));
-            left -= Math.max(0, read);
-            onLeft.accept(left);
+            int read = position == end ? -1 : in.read(into, from, (int) Math.min(end - position, length));
+            position += Math.max(0, read);
+            onRead.accept(position);
             return read;
         }
     }

@@ -35,6 +35,11 @@ public record CloudSettings(StoreKind kind, Function<String, Optional<String>> v
         }
     }
 
+    /** Returns the settings of a bucket with these values, which are checked when they are used. */
+    public static CloudSettings ofBucket(Map<String, String> values) {
+        return new CloudSettings(StoreKind.S3, name -> Optional.ofNullable(values.get(name)));
+    }
+
     /** Returns the address of a new store. */
     public StoreAddress newAddress() {
         Map<String, String> settings = new HashMap<>();

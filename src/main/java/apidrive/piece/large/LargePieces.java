@@ -35,9 +35,9 @@ public record LargePieces(Pieces pieces, PieceDeletions deletions, StoreStates s
     private static final Logger LOG = LoggerFactory.getLogger(LargePieces.class);
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    public LargePieces(Pieces pieces, PieceDeletions deletions, StoreStates states, LargeStore.Connector stores,
-            Executor executor, InstantSource clock) {
-        this(pieces, deletions, states, stores, executor, clock, false);
+    /** Returns the same with {@code isReadOnly}. */
+    public LargePieces readOnly() {
+        return new LargePieces(pieces, deletions, states, stores, executor, clock, true);
     }
 
     /**

@@ -119,7 +119,7 @@ public final class ObjectStoreSetup implements Job {
     }
 
     private void applySettings() {
-        CloudSettings bucket = new CloudSettings(StoreKind.S3, name -> Optional.ofNullable(settings.get(name)));
+        CloudSettings bucket = CloudSettings.ofBucket(settings);
         boolean isSaved = states.objectStore().filter(Store::isUsable)
                 .filter(store -> store.address().settings().equals(bucket.newAddress().settings()))
                 .filter(store -> stores.read(store.id()).equals(bucket.secrets())).isPresent();

@@ -70,14 +70,14 @@ class DirectUploadsIT extends PageFixture {
             upload(proxy.uri("/"), film);
             awaitMore(proxy, 2 * MB);
             // The browser itself may repeat a request whose connection broke.
-            for (int breaks = 0; breaks < 4 && count("multipart_upload") == 0; breaks++) {
+            for (int breaks = 0; breaks < 4 && uploads() == 0; breaks++) {
                 proxy.disconnect();
                 awaitMore(proxy, 2 * MB);
             }
-            assertThat(count("multipart_upload")).isOne();
+            assertThat(uploads()).isOne();
             awaitMore(proxy, 8 * MB);
             browser.open(proxy.uri("/drive/?closed"));
-            browser.await("a stored part", () -> count("part WHERE upload IS NOT NULL") > 0);
+            browser.await("a stored part", () -> uploadedParts() > 0);
             long beforeRest = proxy.sent();
 
             upload(proxy.uri("/"), film);
@@ -133,8 +133,12 @@ class DirectUploadsIT extends PageFixture {
         browser.await("more of the file", () -> proxy.sent() > before + bytes);
     }
 
-    private static long count(String rows) {
-        return drive.directory().number("SELECT count(*) FROM directory." + rows);
+    private static long uploads() {
+        return drive.directory().number("SELECT count(*) FROM directory.multipart_upload");
+    }
+
+    private static long uploadedParts() {
+        return drive.directory().number("SELECT count(*) FROM directory.part WHERE upload IS NOT NULL");
     }
 
     private static void awaitStored(Path file) throws IOException {

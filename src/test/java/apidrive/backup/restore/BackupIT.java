@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,13 +33,12 @@ import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
 import apidrive.app.launch.WarProcess;
 import apidrive.backup.Console;
+import apidrive.backup.TestBackups;
 import apidrive.backup.source.Segment;
 import apidrive.backup.storage.BackupLocation;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
-import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
-import apidrive.common.config.Settings;
 import apidrive.common.wire.Digest;
 import apidrive.testing.Ports;
 import apidrive.testing.Reply;
@@ -339,12 +337,7 @@ class BackupIT {
     }
 
     private NodeConfig config(TestDatabase database, Map<String, String> settings) {
-        Map<String, String> environment = new HashMap<>(Map.of("APIDRIVE_DATA", folder.toString(),
-                "APIDRIVE_JDBC_URL", database.jdbcUrl(), "APIDRIVE_JDBC_USER", TestDatabase.RUNNER,
-                "APIDRIVE_JDBC_OWNER", TestDatabase.OWNER,
-                "APIDRIVE_MASTER_KEY_FILE", TestNode.MASTER_KEY_FILE.toString()));
-        settings.forEach((key, value) -> environment.put("APIDRIVE_" + key.toUpperCase().replace('-', '_'), value));
-        return ConfigReader.read(Settings.of(new Properties(), environment));
+        return TestBackups.config(folder, database, settings);
     }
 
     private static Map<String, String> with(Map<String, String> settings, String key, String value) {

@@ -20,11 +20,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -35,9 +33,7 @@ import apidrive.backup.TestBackups;
 import apidrive.backup.storage.BackupLocation;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
-import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
-import apidrive.common.config.Settings;
 import apidrive.directory.features.store.Piece;
 import apidrive.piece.cloud.TestBucket;
 import apidrive.testing.TestAccounts;
@@ -350,11 +346,6 @@ class ObjectStoreBackupIT {
     }
 
     private NodeConfig config(TestDatabase database, Map<String, String> settings) {
-        Map<String, String> environment = new HashMap<>(Map.of("APIDRIVE_DATA", folder.toString(),
-                "APIDRIVE_JDBC_URL", database.jdbcUrl(), "APIDRIVE_JDBC_USER", TestDatabase.RUNNER,
-                "APIDRIVE_JDBC_OWNER", TestDatabase.OWNER,
-                "APIDRIVE_MASTER_KEY_FILE", TestNode.MASTER_KEY_FILE.toString()));
-        settings.forEach((key, value) -> environment.put("APIDRIVE_" + key.toUpperCase().replace('-', '_'), value));
-        return ConfigReader.read(Settings.of(new Properties(), environment));
+        return TestBackups.config(folder, database, settings);
     }
 }

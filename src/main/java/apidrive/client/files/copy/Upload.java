@@ -117,8 +117,7 @@ public final class Upload {
             }
         }
         String tag = direct.sendParts();
-        Map<String, String> headers = new HashMap<>(extra);
-        bytes.mediaType().ifPresent(type -> headers.put("Content-Type", type));
+        Map<String, String> headers = withMediaType(bytes, extra);
         DriveFiles.requireSuccess(target, writeOnce(target, tag, () -> direct.join(headers)));
     }
 
@@ -191,9 +190,15 @@ public final class Upload {
 
     private static Map<String, String> headers(UploadSource source, String sha256, Map<String, String> extra)
             throws IOException {
-        Map<String, String> headers = new HashMap<>(extra);
+        Map<String, String> headers = withMediaType(source, extra);
         byte[] digest = HexFormat.of().parseHex(sha256);
         headers.put("Repr-Digest", "sha-256=:" + Base64.getEncoder().encodeToString(digest) + ":");
+        return headers;
+    }
+
+    private static Map<String, String> withMediaType(UploadSource source, Map<String, String> extra)
+            throws IOException {
+        Map<String, String> headers = new HashMap<>(extra);
         source.mediaType().ifPresent(type -> headers.put("Content-Type", type));
         return headers;
     }
