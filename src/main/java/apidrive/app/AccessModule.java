@@ -27,6 +27,7 @@ import apidrive.api.admin.drive.LdapResource;
 import apidrive.api.admin.drive.MailResource;
 import apidrive.api.admin.drive.SecondFactorAdminResource;
 import apidrive.api.admin.drive.ShareAdminResource;
+import apidrive.api.files.ActorResource;
 import apidrive.api.files.FavouritesResource;
 import apidrive.api.files.RecentResource;
 import apidrive.api.files.SearchResource;
@@ -54,6 +55,7 @@ import apidrive.directory.features.store.Stores;
 import apidrive.directory.files.change.Directory;
 import apidrive.directory.files.listing.Listing;
 import apidrive.directory.files.log.RecentFiles;
+import apidrive.directory.files.rewind.Actors;
 import apidrive.directory.files.space.EncryptedSpaces;
 import apidrive.directory.files.space.Spaces;
 import apidrive.directory.people.account.AccountKeys;
@@ -225,6 +227,7 @@ final class AccessModule implements AutoCloseable {
                         new LinkOwners(database), new Recipients(database), policies(), config.publicUrl(), clock),
                 new NewsResource(authenticator, new Notifications(database), accounts, mailer.isPresent()),
                 new SearchResource(authenticator, search, new Recipients(database)),
+                new ActorResource(authenticator, new Actors(database, clock)),
                 new RecentResource(authenticator, new RecentFiles(database)),
                 new AcceptedBucketResource(authenticator, new AcceptedBuckets(database)),
                 new FavouritesResource(authenticator, new Favourites(database)),

@@ -14,6 +14,7 @@ import apidrive.directory.files.rewind.Chart;
 import apidrive.directory.files.rewind.Preview;
 import apidrive.directory.files.rewind.Rewind;
 import apidrive.directory.files.rewind.Rewinds;
+import apidrive.directory.files.rewind.Undo;
 import apidrive.directory.files.version.FileVersion;
 
 /**
@@ -53,15 +54,17 @@ public final class PastFiles {
     }
 
     /** Returns what {@link #rewind} would change. */
-    public Preview preview(FilePath folder, Instant moment, Preview.Query query) {
+    public Preview preview(FilePath folder, Instant moment, Optional<Undo> undo, Preview.Query query) {
         admission.moveTo(RequestClass.HEAVY);
-        return services.rewinds().preview(folder, moment, caller, query);
+        return undo.isPresent() ? services.rewinds().previewUndo(folder, moment, undo.get(), caller, query)
+                : services.rewinds().preview(folder, moment, caller, query);
     }
 
-    /** Begins to rewind a folder; see {@link Rewinds#start}. */
-    public Rewind rewind(FilePath folder, Instant moment) {
+    /** Begins to rewind a folder, or with {@code undo} only what one actor has changed in it. */
+    public Rewind rewind(FilePath folder, Instant moment, Optional<Undo> undo) {
         admission.moveTo(RequestClass.HEAVY);
-        return services.rewinds().start(folder, moment, caller);
+        return undo.isPresent() ? services.rewinds().startUndo(folder, moment, undo.get(), caller)
+                : services.rewinds().start(folder, moment, caller);
     }
 
     /** Returns the running or last rewind of a space. Throws NOT_FOUND if there has been none. */

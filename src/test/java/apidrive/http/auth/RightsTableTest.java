@@ -142,6 +142,7 @@ class RightsTableTest {
             session | DELETE account/accepted-buckets/{name}
             account | GET account/spaces/{name}, GET account/uploads, DELETE account/uploads/{id}
             account | GET favourites, GET favourites/ids, PUT favourites/{id}, DELETE favourites/{id}
+            account | GET actors, GET actors/{actor}
             account | GET recent, GET encryption, GET encryption/spaces/{name}/members
             session | POST encryption/key, PUT encryption/key, DELETE encryption/key
             session | PUT encryption/spaces/{name}, DELETE encryption/spaces/{name}

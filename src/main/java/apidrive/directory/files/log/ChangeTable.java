@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 
 import apidrive.common.sql.Sql;
 import apidrive.directory.base.right.Caller;
+import apidrive.directory.files.log.Event.OfRewind;
 import apidrive.directory.files.log.Event.Removal;
 
 /** Adds rows to the log of changes, and deletes old ones. The calling method owns the transaction. */
@@ -20,9 +21,9 @@ public final class ChangeTable {
     /** Lists the files only if a webhook needs them. A later reader could not: they may be gone by then. */
     private static final String INSERT = """
             INSERT INTO directory.change (at, logged_at, actor, client, space, action, entry, is_folder, path, folders,
-                                          old_path, old_folders, detail, account, credential, objects)
+                                          old_path, old_folders, detail, account, credential, rewind, undone, objects)
             SELECT ?, clock_timestamp(), actor, client::cidr, space, action, entry, is_folder, path, folders::bigint[],
-                   old_path, old_folders::bigint[], detail, account, credential,
+                   old_path, old_folders::bigint[], detail, account, credential, rewind, undone,
                    CASE WHEN NOT directory.is_watched(space, path, old_path) THEN NULL
                         WHEN removed IS NOT NULL
                         THEN concat('[', json_build_array('', removed, NULL, NULL, is_marker), ']')
@@ -30,9 +31,10 @@ public final class ChangeTable {
                         WHEN action IN ('write', 'copy', 'move', 'restore', 'trash', 'delete')
                         THEN directory.list_objects(space, entry, (folders::bigint[] || entry)[2], action, ?) END
               FROM unnest(?::text[], ?::text[], ?::integer[], ?::text[], ?::bigint[], ?::boolean[], ?::text[],
-                          ?::text[], ?::text[], ?::text[], ?::text[], ?::text[], ?::boolean[], ?::uuid[], ?::uuid[])
+                          ?::text[], ?::text[], ?::text[], ?::text[], ?::text[], ?::boolean[], ?::uuid[], ?::uuid[],
+                          ?::uuid[], ?::uuid[])
                    AS event (actor, client, space, action, entry, is_folder, path, folders, old_path, old_folders,
-                             detail, removed, is_marker, account, credential)""";
+                             detail, removed, is_marker, account, credential, rewind, undone)""";
     /** Readers have not seen a row that waits. The last row of a space stays, because the next position follows it. */
     private static final String MAY_DELETE = """
             position > 0 AND (position < (SELECT max(position) FROM directory.change WHERE space = old.space)
@@ -79,7 +81,9 @@ public final class ChangeTable {
                 Sql.array(connection, "boolean", events,
                         event -> event.removal().filter(Removal::isNewMarker).isPresent()),
                 Sql.array(connection, "uuid", rows, row -> row.caller().account().orElse(null)),
-                Sql.array(connection, "uuid", rows, row -> row.caller().actor().signIn().orElse(null)));
+                Sql.array(connection, "uuid", rows, row -> row.caller().actor().signIn().orElse(null)),
+                Sql.array(connection, "uuid", events, event -> event.rewind().map(OfRewind::id).orElse(null)),
+                Sql.array(connection, "uuid", events, event -> event.rewind().flatMap(OfRewind::undone).orElse(null)));
     }
 
     /** Deletes up to {@code limit} rows that are older than a year, the oldest first. Returns their number. */

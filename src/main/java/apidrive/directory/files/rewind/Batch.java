@@ -70,12 +70,14 @@ final class Batch {
 
     private final Connection connection;
     private final int space;
+    private final Rewind rewind;
     private final BatchRows rows;
 
-    private Batch(Change change, Found top) throws SQLException {
+    private Batch(Change change, Found top, Rewind rewind) throws SQLException {
         this.connection = change.connection();
         this.space = top.space();
-        this.rows = new BatchRows(change, top);
+        this.rewind = rewind;
+        this.rows = new BatchRows(change, top, rewind.id());
     }
 
     /** Runs one batch, unless the rewind has finished. Returns the state of the space's rewind afterwards. */
@@ -83,14 +85,14 @@ final class Batch {
         FilePath top = new FilePath(rewind.path().space(), List.of());
         try {
             return directory.change(Action.REWIND, top, rewind.starter(), change ->
-                    new Batch(change, PathLookup.find(change.connection(), top, change.caller())).run(rewind));
+                    new Batch(change, PathLookup.find(change.connection(), top, change.caller()), rewind).run());
         } catch (Failed batch) {
             database.update(SHRINK, batch.nextSize, batch.space, rewind.startedAt(), batch.done);
             return rewind;
         }
     }
 
-    private Rewind run(Rewind rewind) throws SQLException {
+    private Rewind run() throws SQLException {
         Optional<Integer> size = Sql.first(connection, SIZE, row -> row.getInt(1), space, rewind.startedAt());
         List<Step> next = size.isEmpty() ? List.of()
                 : Sql.rows(connection, NEXT, Step::of, space, space, Math.max(1, size.get()));
@@ -125,14 +127,27 @@ final class Batch {
     }
 
     /** Returns how many steps have succeeded. All have the same kind. */
-    private int apply(List<Step> steps) throws SQLException {
-        int succeeded = switch (steps.get(0).kind()) {
+    private int apply(List<Step> planned) throws SQLException {
+        List<Step> steps = rewind.undone().isPresent() ? withoutChanged(planned) : planned;
+        int succeeded = switch (planned.get(0).kind()) {
             case LEAVE, PLACE -> move(steps);
             case TRASH -> trash(steps);
             case REVERT -> revert(steps);
         };
         TimeLimit.runDeferredTriggers(connection);
         return succeeded;
+    }
+
+    /** An undo leaves alone what has been changed since it was planned, and moves nothing of that to the trash. */
+    private List<Step> withoutChanged(List<Step> steps) throws SQLException {
+        Step.Kind kind = steps.get(0).kind();
+        List<Long> entries = steps.stream().map(Step::entry).toList();
+        Map<Long, Row> holders = kind == Step.Kind.PLACE ? rows.holders(steps) : Map.of();
+        Set<Long> changed = UndoStart.changedSince(connection, space, entries,
+                kind == Step.Kind.TRASH ? entries : holders.values().stream().map(Row::entry).toList());
+        return steps.stream().filter(step -> !changed.contains(step.entry()))
+                .filter(step -> !holders.containsKey(step.entry())
+                        || !changed.contains(holders.get(step.entry()).entry())).toList();
     }
 
     /** An entry that a client has deleted or moved away meanwhile needs no step. */

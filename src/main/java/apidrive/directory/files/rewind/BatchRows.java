@@ -8,7 +8,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 
 import apidrive.common.sql.Sql;
@@ -131,11 +133,13 @@ final class BatchRows {
     private final Change change;
     private final Connection connection;
     private final Found top;
+    private final Event.OfRewind rewind;
 
-    BatchRows(Change change, Found top) throws SQLException {
+    BatchRows(Change change, Found top, UUID rewind) throws SQLException {
         this.change = change;
         this.connection = change.connection();
         this.top = top;
+        this.rewind = new Event.OfRewind(rewind, Optional.empty());
     }
 
     /** Returns the entries of the steps by their numbers, as far as they exist. */
@@ -179,7 +183,7 @@ final class BatchRows {
                 array("text", rows, row -> row.entry() + (row.key().endsWith("/") ? "/" : "")));
         Sql.run(connection, ADD_TO_TRASH, entries, array("text", rows, row -> row.path().path().toString()),
                 change.now(), top.space());
-        change.log(live.stream().map(row -> Event.of(Action.TRASH, row.path())).toList());
+        log(live.stream().map(row -> Event.of(Action.TRASH, row.path())).toList());
     }
 
     /** Moves entries to free places in {@code targets}, and creates the folders that {@code found} lacks. */
@@ -201,7 +205,7 @@ final class BatchRows {
                     : from.folder().isLive() ? Event.of(Action.MOVE, to).from(from.path())
                     : Event.of(Action.RESTORE, to));
         }
-        change.log(events);
+        log(events);
     }
 
     /** Gives live files a copy of an earlier version; returns how many of them still had that version. */
@@ -212,8 +216,12 @@ final class BatchRows {
         }, top.space(), change.now(), change.caller().account().orElse(null), array("bigint", steps, Step::entry),
                 array("integer", steps, Step::version),
                 array("bigint", steps, step -> found.get(step.entry()).path().entries().get(1)));
-        change.log(events);
+        log(events);
         return events.size();
+    }
+
+    private void log(List<Event> events) throws SQLException {
+        change.log(events.stream().map(event -> event.within(rewind)).toList());
     }
 
     private void move(Array entries, Array parents, Array keys) throws SQLException {

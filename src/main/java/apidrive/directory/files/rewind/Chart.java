@@ -1,17 +1,19 @@
 package apidrive.directory.files.rewind;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.files.lookup.PathLookup.Found;
 
 /**
- * How many files changed in a folder, and when.
+ * How many files changed in a folder or by an actor, and when.
  *
  * @param start the earliest moment of the history
  * @param bars  the hours or minutes that have changes, the oldest first; at most those of a year or of a day
@@ -19,19 +21,28 @@ import apidrive.directory.files.lookup.PathLookup.Found;
 public record Chart(Instant start, List<Bar> bars) {
 
     private static final Duration LONGEST_DAY = Duration.ofHours(25);  // when summer time ends
-    /** The path finds the changes of a folder that has been deleted, and the number those under an earlier name. */
+    /** Whether a row of {@code change} has changed the place or the content of its entry. */
+    static final String IS_CHANGE = "action IN ('write', 'create', 'copy', 'move', 'trash', 'restore', 'delete')";
+
+    /** The placeholders are the table {@code given}, and the condition that selects the rows. */
     private static final String BARS = """
-            WITH given AS (SELECT ?::bigint AS folder, ?::text AS prefix)
+            WITH asked AS (SELECT ?::timestamptz AS after, ?::timestamptz AS before, ?::text AS unit), given AS (%%s)
             SELECT min(at), max(at),
                    sum(counted) FILTER (WHERE is_deletion), sum(counted) FILTER (WHERE NOT is_deletion)
-              FROM directory.change, given,
+              FROM directory.change, asked, given,
                    LATERAL (SELECT CASE WHEN is_folder THEN GREATEST(files, 1) ELSE 1 END,
                                    action IN ('trash', 'delete')) AS row (counted, is_deletion)
-             WHERE space = ? AND at > ? AND at < COALESCE(?::timestamptz, 'infinity')
-               AND action IN ('write', 'create', 'copy', 'move', 'trash', 'restore', 'delete')
-               AND (folder = ANY (folders || entry) OR action = 'move' AND folder = ANY (old_folders)
-                    OR starts_with(path, prefix) OR is_folder AND action = 'trash' AND starts_with(prefix, path))
-             GROUP BY date_trunc(?, at) ORDER BY 1 LIMIT 9000""";
+             WHERE at > after AND at < COALESCE(before, 'infinity') AND %s AND %%s
+             GROUP BY date_trunc(unit, at) ORDER BY 1 LIMIT 9000""".formatted(IS_CHANGE);
+    /** The path finds the changes of a folder that has been deleted, and the number those under an earlier name. */
+    private static final String OF_FOLDER = BARS.formatted(
+            "SELECT ?::integer AS here, ?::bigint AS folder, ?::text AS prefix", """
+                    space = here AND (
+                        folder = ANY (folders || entry) OR action = 'move' AND folder = ANY (old_folders)
+                        OR starts_with(path, prefix) OR is_folder AND action = 'trash' AND starts_with(prefix, path))""");
+    private static final String OF_ACTOR = BARS.formatted(
+            "SELECT ?::integer[] AS spaces, ?::uuid AS actor_id, ?::text AS person",
+            "space = ANY (spaces) AND " + Actor.HAS_ROW);
 
     /**
      * The changes of one hour or minute. A folder counts as the files in it.
@@ -45,10 +56,23 @@ public record Chart(Instant start, List<Bar> bars) {
 
     /** Returns the hours since {@code oldest}, or else the minutes of the day that begins at {@code day}. */
     static Chart of(Past oldest, Found folder, Optional<Instant> day) throws SQLException {
-        Instant after = day.filter(oldest.moment()::isBefore).orElse(oldest.moment());
-        return new Chart(oldest.moment(), Sql.rows(oldest.connection(), BARS,
+        return read(oldest.connection(), OF_FOLDER, oldest.moment(), day, oldest.space(),
+                folder.exists() ? folder.last() : null, folder.path().toString());
+    }
+
+    /** Returns the hours since {@code start} or the minutes of a day, with the changes of an actor in some spaces. */
+    static Chart of(Connection connection, Actor actor, List<Actors.ChangedSpace> spaces, Instant start,
+            Optional<Instant> day) throws SQLException {
+        return read(connection, OF_ACTOR, start, day,
+                Sql.array(connection, "integer", spaces, Actors.ChangedSpace::number), actor.id(), actor.person());
+    }
+
+    private static Chart read(Connection connection, String sql, Instant start, Optional<Instant> day,
+            Object... given) throws SQLException {
+        Stream<Object> asked = Stream.of(day.filter(start::isBefore).orElse(start),
+                day.map(begin -> begin.plus(LONGEST_DAY)).orElse(null), day.isPresent() ? "minute" : "hour");
+        return new Chart(start, Sql.rows(connection, sql,
                 row -> new Bar(Instants.instant(row, 1), Instants.instant(row, 2), row.getLong(3), row.getLong(4)),
-                folder.exists() ? folder.last() : null, folder.path().toString(), oldest.space(), after,
-                day.map(begin -> begin.plus(LONGEST_DAY)).orElse(null), day.isPresent() ? "minute" : "hour"));
+                Stream.concat(asked, Stream.of(given)).toArray()));
     }
 }

@@ -118,14 +118,7 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
                        COALESCE(back.path, located.path) AS to_path,
                        COALESCE(back.is_shared, located.is_shared) AS is_shared,
                        was.version, was.retired_at <= moment AS is_older,
-                       was.version <> now_version AND (
-                           SELECT count(DISTINCT (media_type, headers, metadata, executable,
-                                                  COALESCE(mtime, extract(epoch FROM stored_at)::numeric),
-                                                  (SELECT (sha256, multipart_tag) FROM directory.content
-                                                    WHERE space = version.space AND content = version.content))) > 1
-                             FROM directory.version
-                            WHERE space = given.space AND entry = located.entry
-                              AND version IN (was.version, now_version)) AS is_reverted
+                       was.version <> now_version AND %6$s AS is_reverted
                   FROM located CROSS JOIN given
                   LEFT JOIN LATERAL (SELECT version, retired_at FROM directory.version_at(space, located.entry, moment)
                                       WHERE located.path IS NOT NULL AND now_version IS NOT NULL) AS was ON true
@@ -141,7 +134,7 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
                                           OFFSET 0)) AS back ON true
                  WHERE COALESCE(located.key, now_key) <> '/')
             """.formatted(isShared("ANY (above || earlier)"), isShared("child.entry"), isShared("ANY (there.entries)"),
-            FilePath.MAX_NAMES, PATH_BYTES);
+            FilePath.MAX_NAMES, PATH_BYTES, differ("given.space", "located.entry", "was.version, now_version"));
     /** A query on {@link #WITH_DIFFERENCE} for why the rewind is impossible; see {@link #refusal}. */
     static final String OBSTACLES = """
             SELECT 'loop' AS obstacle FROM difference, given WHERE entry = ANY (above)
@@ -202,6 +195,17 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
         return MALFORMED.because((obstacle.equals("loop") ? "this folder is now inside one that it contained then"
                 : "some paths would become too long, because this folder has moved since")
                 + "; rewind a folder above it");
+    }
+
+    /** An SQL condition: whether some versions of a file differ in what a client gets. */
+    static String differ(String space, String entry, String versions) {
+        return """
+                (SELECT count(DISTINCT (media_type, headers, metadata, executable,
+                                        COALESCE(mtime, extract(epoch FROM stored_at)::numeric),
+                                        (SELECT (sha256, multipart_tag) FROM directory.content
+                                          WHERE space = version.space AND content = version.content))) > 1
+                   FROM directory.version WHERE space = %s AND entry = %s AND version IN (%s))"""
+                .formatted(space, entry, versions);
     }
 
     private static String isShared(String entries) {

@@ -31,9 +31,15 @@ import apidrive.directory.files.version.FileVersion;
 record Past(Connection connection, Found top, Instant moment) {
     private static final Duration MAX_CLOCK_LEAD = Duration.ofMinutes(1);  // of a client
 
+    /** When the history of a row of {@code space} begins, given a column {@code now}. */
+    static final String HISTORY_START = "GREATEST(history_since, now - make_interval(days => history_days))";
+
     private static final String START = """
-            SELECT GREATEST(history_since, ?::timestamptz - make_interval(days => history_days)) FROM directory.space
-             WHERE space = ? AND (? OR 'manager ' || account = ANY (?))""";
+            SELECT %s FROM (SELECT ?::timestamptz) AS given (now), directory.space WHERE space = ?"""
+            .formatted(HISTORY_START);
+    private static final String IS_MANAGED =
+            "SELECT FROM directory.space WHERE space = ? AND (? OR 'manager ' || account = ANY (?))";
+    private static final String IS_ENCRYPTED = "SELECT FROM directory.space WHERE space = ? AND key_id IS NOT NULL";
     /** The limit ends a circle of folders, which the wrong clock of a node could cause. */
     private static final String PATH = """
             WITH RECURSIVE up (parent, keys) AS (
@@ -54,31 +60,54 @@ record Past(Connection connection, Found top, Instant moment) {
      */
     static Past at(Connection connection, String space, Caller caller, Instant moment, Instant now)
             throws SQLException {
-        Past oldest = oldest(connection, space, caller, now);
-        if (moment.isBefore(oldest.moment())) {
-            throw MALFORMED.because("the history of this space begins at " + Formats.utc(oldest.moment())
+        Past past = atOrAfter(connection, managedTop(connection, space, caller), moment, now);
+        if (moment.isBefore(past.moment())) {
+            throw MALFORMED.because("the history of this space begins at " + Formats.utc(past.moment())
                     + "; choose a later time");
         }
+        return past;
+    }
+
+    /** Returns the earliest moment of a space's history. Throws the errors of {@link #managedTop}. */
+    static Past oldest(Connection connection, String space, Caller caller, Instant now) throws SQLException {
+        return atOrAfter(connection, managedTop(connection, space, caller), Instant.MIN, now);
+    }
+
+    /** Returns the moment, or the start of the history if that is later. Checks no rights. Throws MALFORMED. */
+    static Past atOrAfter(Connection connection, Found top, Instant moment, Instant now) throws SQLException {
         if (moment.isAfter(now.plus(MAX_CLOCK_LEAD))) {
             throw MALFORMED.because("this time is in the future; it is now " + now);
         }
-        return new Past(connection, oldest.top(), moment);
+        Instant start = Sql.first(connection, START, row -> Instants.instant(row, 1), now, top.space()).orElseThrow();
+        return new Past(connection, top, moment.isBefore(start) ? start : moment);
     }
 
-    /**
-     * Returns the earliest moment of a space's history. Throws MALFORMED for a public space, and FORBIDDEN unless the
-     * caller is the owner, a manager or an administrator, with a credential that is not limited.
-     */
-    static Past oldest(Connection connection, String space, Caller caller, Instant now) throws SQLException {
+    /** Returns the top folder of a space. Checks no rights. Throws MALFORMED for a public space. */
+    static Found top(Connection connection, String space, Caller caller) throws SQLException {
         if (FilePath.isPublic(space)) {
             throw MALFORMED.because("public files have no history; use their versions and the trash");
         }
-        Found top = PathLookup.find(connection, new FilePath(space, List.of()), caller);
+        return PathLookup.find(connection, new FilePath(space, List.of()), caller);
+    }
+
+    /** Returns the {@link #top} folder. Throws FORBIDDEN unless the caller {@link #mayLookBack}. */
+    static Found managedTop(Connection connection, String space, Caller caller) throws SQLException {
+        Found top = top(connection, space, caller);
+        if (!mayLookBack(connection, top, caller)) {
+            throw Roles.refusal(GroupRole.MANAGER, "look back and rewind");
+        }
+        return top;
+    }
+
+    /** Whether the caller is the owner, a manager or an administrator, with a credential that is not limited. */
+    static boolean mayLookBack(Connection connection, Found top, Caller caller) throws SQLException {
         List<String> subjects = caller.subjectList(connection);
-        Instant start = Sql.first(connection, START, row -> Instants.instant(row, 1), now, top.space(),
-                caller.isStillAdministrator(subjects), connection.createArrayOf("text", subjects.toArray()))
-                .orElseThrow(() -> Roles.refusal(GroupRole.MANAGER, "look back and rewind"));
-        return new Past(connection, top, start);
+        return Sql.exists(connection, IS_MANAGED, top.space(), caller.isStillAdministrator(subjects),
+                connection.createArrayOf("text", subjects.toArray()));
+    }
+
+    boolean isEncrypted() throws SQLException {
+        return Sql.exists(connection, IS_ENCRYPTED, space());
     }
 
     int space() {

@@ -9,7 +9,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -33,7 +36,8 @@ import apidrive.directory.files.version.FileVersion;
  * Looks back at private spaces, and rewinds their folders. Thread-safe.
  *
  * <p>Methods throw FORBIDDEN unless the caller is the owner, a manager or an administrator, MALFORMED for a public
- * space or a moment outside the history, and FILE_NOT_FOUND.
+ * space or a moment outside the history, and FILE_NOT_FOUND. An {@link Undo} is also open to the owner of its actor,
+ * wherever that person may change files. For it, a moment before the history means the start of the history.
  */
 public final class Rewinds {
     /** A comparison reads the whole folder, about 30,000 files a second. */
@@ -42,13 +46,16 @@ public final class Rewinds {
     private static final Duration IN_REQUEST = Duration.ofSeconds(3);
 
     private static final String FIND = Rewind.SELECT + "WHERE name = ?";
+    private static final String IS_STARTED_BY = FIND + " AND 'account ' || rewind.account = ANY (?)";
     private static final String START = """
-            INSERT INTO directory.rewind AS last (space, path, new_path, moment, started_at, actor, client, account)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?::uuid)
+            INSERT INTO directory.rewind AS last (space, path, new_path, moment, started_at, actor, client, account,
+                                                  undone)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?::uuid, ?::uuid)
                 ON CONFLICT (space) DO UPDATE
-               SET (id, path, new_path, moment, started_at, actor, client, account, steps, done, skipped, batch_size)
+               SET (id, path, new_path, moment, started_at, actor, client, account, undone, steps, done, skipped,
+                    batch_size)
                    = (excluded.id, excluded.path, excluded.new_path, excluded.moment, excluded.started_at,
-                      excluded.actor, excluded.client, excluded.account, 0, 0, 0, excluded.batch_size)
+                      excluded.actor, excluded.client, excluded.account, excluded.undone, 0, 0, 0, excluded.batch_size)
              WHERE last.done = last.steps""";
     private static final String PLAN = Comparison.WITH_DIFFERENCE + """
             , planned AS (
@@ -72,8 +79,13 @@ public final class Rewinds {
         T from(Past past) throws SQLException;
     }
 
+    /** What a rewind is asked to do. Two requests that are equal in this are the same rewind. */
+    private record Order(FilePath folder, Instant moment, Optional<UUID> undone) {
+    }
+
     private final Directory directory;
     private final Database database;
+    private final Semaphore largeTree = new Semaphore(1);
 
     public Rewinds(Directory directory, Database database) {
         this.directory = directory;
@@ -124,8 +136,49 @@ public final class Rewinds {
         if (needsParent) {
             directory.createFolder(folder.parent(), caller);
         }
-        Rewind rewind = database.inTransactionByIndex(connection -> TimeLimit.extend(connection, MAX_COMPARISON,
-                same -> plan(Past.at(connection, folder.space(), caller, moment, now), folder, caller, now)));
+        return runBriefly(database.inTransactionByIndex(connection -> TimeLimit.extend(connection, MAX_COMPARISON,
+                same -> plan(Past.at(connection, folder.space(), caller, moment, now), folder, caller, now))));
+    }
+
+    /** Returns what {@link #startUndo} would change; at most 500 items for each effect. */
+    public Preview previewUndo(FilePath folder, Instant moment, Undo undo, Caller caller, Preview.Query query) {
+        return database.inSnapshot(connection -> TimeLimit.extend(connection, MAX_COMPARISON, same -> {
+            UndoScope scope = UndoScope.of(connection, folder, moment, undo, caller, directory.now());
+            try (Tree tree = new Tree(scope, largeTree)) {
+                UndoPlan.steps(tree, scope);
+                return Preview.of(folder, UndoEffects.of(tree, scope.past()), query);
+            }
+        }));
+    }
+
+    /**
+     * Begins to undo what an actor has changed in a folder after a moment, as {@link #start} begins a rewind. Also
+     * throws NOT_FOUND for an unknown actor, MALFORMED if the changes are too many for the heap, and BUSY while this
+     * node plans another large undo.
+     */
+    public Rewind startUndo(FilePath folder, Instant moment, Undo undo, Caller caller) {
+        Instant now = directory.now();
+        int space = database.inSnapshot(connection ->
+                UndoScope.of(connection, folder, moment, undo, caller, now).past().space());
+        directory.room().requireNotFull();
+        UndoStart start =
+                directory.change(Action.REWIND, folder, caller, change -> UndoStart.read(change.connection(), space));
+        List<Step> steps = database.inSnapshot(connection -> TimeLimit.extend(connection, MAX_COMPARISON, same -> {
+            UndoScope scope = UndoScope.of(connection, folder, moment, undo, caller, now);
+            try (Tree tree = new Tree(scope, largeTree)) {
+                return UndoPlan.steps(tree, scope).toList();
+            }
+        }));
+        return runBriefly(database.inTransactionByIndex(connection -> {
+            // The rights may have ended during the planning.
+            UndoScope scope = UndoScope.of(connection, folder, moment, undo, caller, now);
+            Order order = new Order(folder, moment, Optional.of(scope.actor().id()));
+            return begin(scope.past(), order, folder, caller, now, same -> start.store(connection, space, steps));
+        }));
+    }
+
+    private Rewind runBriefly(Rewind begun) {
+        Rewind rewind = begun;
         long end = System.nanoTime() + IN_REQUEST.toNanos();
         try {
             while (!rewind.isFinished() && System.nanoTime() - end < 0) {
@@ -143,10 +196,15 @@ public final class Rewinds {
         return Comparison.of(past, folder, caller, directory.room().bytes());
     }
 
-    /** Returns the running or last rewind of a space. Throws NOT_FOUND if there has been none. */
+    /**
+     * Returns the running or last rewind of a space, also to the person who has started it. Throws NOT_FOUND if there
+     * has been none.
+     */
     public Rewind last(String space, Caller caller) {
         return database.inSnapshot(connection -> {
-            Past.oldest(connection, space, caller, directory.now());
+            if (!Sql.exists(connection, IS_STARTED_BY, space, caller.subjects(connection))) {
+                Past.managedTop(connection, space, caller);
+            }
             return find(connection, space);
         });
     }
@@ -166,7 +224,7 @@ public final class Rewinds {
         }
         Past past = comparison.past();
         Sql.first(past.connection(), FIND, Rewind::of, folder.space()).filter(last -> !last.isFinished())
-                .ifPresent(running -> requireSame(running, folder, past.moment()));
+                .ifPresent(running -> requireSame(running, new Order(folder, past.moment(), Optional.empty())));
         Optional<String> obstacle = TimeLimit.extend(past.connection(), MAX_COMPARISON, connection -> Sql.first(
                 connection, Comparison.WITH_DIFFERENCE + Comparison.OBSTACLES, row -> row.getString(1),
                 comparison.parameters()));
@@ -177,29 +235,40 @@ public final class Rewinds {
     }
 
     private Rewind plan(Past past, FilePath folder, Caller caller, Instant now) throws SQLException {
-        Connection connection = past.connection();
         Comparison comparison = compare(past, folder, caller);
-        if (Sql.run(connection, START, past.space(), folder.toString(), comparison.target().path().toString(),
-                past.moment(), now, caller.name(), caller.client(), caller.account().orElse(null)) == 0) {
-            return requireSame(find(connection, folder.space()), folder, past.moment());
+        Order order = new Order(folder, past.moment(), Optional.empty());
+        return begin(past, order, comparison.target().path(), caller, now, connection -> {
+            Sql.each(connection, PLAN, row -> {
+                if (row.getString(2) != null) {
+                    throw Comparison.refusal(row.getString(2));
+                }
+            }, comparison.parameters());
+            Past.managedTop(connection, folder.space(), caller);  // the right may have ended during the comparison
+        });
+    }
+
+    /** Stores a new rewind with its steps, and logs it. Returns the same rewind instead if that is running. */
+    private static Rewind begin(Past past, Order order, FilePath newPath, Caller caller, Instant now,
+            Database.Step storeSteps) throws SQLException {
+        Connection connection = past.connection();
+        FilePath folder = order.folder();
+        if (Sql.run(connection, START, past.space(), folder.toString(), newPath.toString(), order.moment(), now,
+                caller.name(), caller.client(), caller.account().orElse(null), order.undone().orElse(null)) == 0) {
+            return requireSame(find(connection, folder.space()), order);
         }
-        Sql.each(connection, PLAN, row -> {
-            if (row.getString(2) != null) {
-                throw Comparison.refusal(row.getString(2));
-            }
-        }, comparison.parameters());
-        Past.oldest(connection, folder.space(), caller, now);  // the right may have ended during the comparison
+        storeSteps.on(connection);
         Rewind rewind = find(connection, folder.space());
         if (!rewind.isFinished()) {
             Event start = Event.of(Action.REWIND, EntryPath.of(PathLookup.find(connection, folder, caller)))
-                    .withDetail(past.moment().toString());
+                    .withDetail(past.moment().toString()).within(new Event.OfRewind(rewind.id(), order.undone()));
             ChangeTable.add(connection, caller, now, start);
         }
         return rewind;
     }
 
-    private static Rewind requireSame(Rewind running, FilePath folder, Instant moment) {
-        if (!running.path().equals(folder) || Duration.between(running.moment(), moment).abs().toMillis() > 0) {
+    private static Rewind requireSame(Rewind running, Order order) {
+        if (!running.path().equals(order.folder()) || !running.undone().equals(order.undone())
+                || Duration.between(running.moment(), order.moment()).abs().toMillis() > 0) {
             throw REWIND_RUNNING.because("this space is being rewound to " + running.moment() + ", and "
                     + running.done() + " of " + running.steps() + " steps are done; try again when that has finished");
         }

@@ -1,0 +1,96 @@
+package apidrive.directory.files.rewind;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import apidrive.common.sql.Sql;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.base.right.Right;
+import apidrive.directory.base.right.Rights;
+import apidrive.directory.files.lookup.PathLookup;
+import apidrive.directory.files.lookup.PathLookup.Found;
+
+/**
+ * Which rows of the log an undo takes back, and where its caller may change files.
+ *
+ * @param past    the space, at the moment after which the rows count
+ * @param folder  the folder in which they count
+ * @param rewinds those whose steps count as the actor's: the rewinds that it has started, the earlier undos of the
+ *                same changes, and their undos. So an undo can be repeated, also with an earlier moment
+ * @param granted the caller's rights, by the entry to which they are given, with all that it contains
+ */
+record UndoScope(Past past, Found folder, Actor actor, Undo undo, List<UUID> rewinds, Map<Long, Rights> granted) {
+    /** Whether a row of {@code change} is to be undone, given the columns of {@link #GIVEN}. */
+    static final String HAS_ROW = """
+            ((%s OR change.rewind = ANY (rewinds))
+             AND (is_top OR folder = ANY (folders || change.entry || old_folders))) IS TRUE"""
+            .formatted(Actor.HAS_ROW);
+    /** A table of one row, with the {@link #parameters}. */
+    static final String GIVEN = """
+            given AS (
+                SELECT ?::integer AS here, ?::timestamptz AS moment, ?::bigint AS folder, ?::boolean AS is_top,
+                       ?::uuid AS actor_id, ?::text AS person, ?::uuid[] AS rewinds, ?::bigint[] AS chosen,
+                       ?::boolean AS is_all_chosen)""";
+
+    private static final String REWINDS = """
+            WITH RECURSIVE started AS (
+                SELECT rewind, undone, detail::timestamptz AS moment, %s AS is_of_actor
+                  FROM directory.change, (SELECT ?::uuid, ?::text) AS given (actor_id, person)
+                 WHERE space = ? AND at > ? AND action = 'rewind' AND rewind IS NOT NULL),
+            counted (id) AS (
+                SELECT * FROM (SELECT ?::uuid UNION SELECT rewind FROM started WHERE is_of_actor) AS first
+                 UNION
+                SELECT rewind FROM counted JOIN started ON undone = id AND moment >= ?)
+            SELECT id FROM counted""".formatted(Actor.HAS_ROW);
+    private static final String GRANTED = """
+            SELECT * FROM directory.right_in_force WHERE space = ? AND subject = ANY (?)""";
+
+    /**
+     * A moment before the history means its start. Throws FORBIDDEN unless the caller manages the space, or owns the
+     * actor and may change something there. Throws NOT_FOUND for an unknown actor, FILE_NOT_FOUND and MALFORMED.
+     */
+    static UndoScope of(Connection connection, FilePath path, Instant moment, Undo undo, Caller caller, Instant now)
+            throws SQLException {
+        Found top = Past.top(connection, path.space(), caller);
+        boolean isManager = Past.mayLookBack(connection, top, caller);
+        Map<Long, Rights> granted = isManager ? Map.of(top.last(), Rights.ALL) : granted(connection, top, caller);
+        if (granted.values().stream().noneMatch(rights -> rights.has(Right.CHANGE))) {
+            throw FORBIDDEN.because("you can undo changes only where you may change files");
+        }
+        Actor actor = Actor.find(connection, undo.actor());
+        if (!isManager && !actor.belongsTo(caller)) {
+            throw FORBIDDEN.because("you can undo your own devices, keys and links; for those of other people, ask "
+                    + "the owner of these files, or a manager of their group");
+        }
+        Past past = Past.atOrAfter(connection, top, moment, now);
+        List<UUID> rewinds = Sql.rows(connection, REWINDS, Sql::uuid, actor.id(), actor.person(), top.space(),
+                past.moment(), actor.id(), moment);
+        return new UndoScope(past, path.isTop() ? top : PathLookup.require(connection, path, caller), actor, undo,
+                rewinds, granted);
+    }
+
+    private static Map<Long, Rights> granted(Connection connection, Found top, Caller caller) throws SQLException {
+        Map<Long, Rights> granted = new HashMap<>();
+        Sql.each(connection, GRANTED, row -> granted.merge(row.getLong("entry"), Rights.of(row), Rights::or),
+                top.space(), caller.subjects(connection));
+        return granted;
+    }
+
+    /** The values for {@link #GIVEN}, followed by those for the rest of the statement. */
+    Object[] parameters(Object... more) throws SQLException {
+        Connection connection = past.connection();
+        return Stream.concat(Stream.of(past.space(), past.moment(), folder.last(), folder.path().isTop(), actor.id(),
+                actor.person(), Sql.array(connection, "uuid", rewinds, id -> id),
+                Sql.array(connection, "bigint", undo.chosen(), id -> id), undo.isAllChosen()), Stream.of(more))
+                .toArray();
+    }
+}
