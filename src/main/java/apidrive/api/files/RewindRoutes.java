@@ -82,7 +82,8 @@ final class RewindRoutes {
 
     private static Document status(Rewind rewind) {
         return new Document().with("Id", rewind.id().toString())
-                .with("By", rewind.undone().map(UUID::toString).orElse(null)).with("Path", rewind.path().toString()).with("NewPath", rewind.newPath().toString())
+                .with("By", rewind.undone().map(UUID::toString).orElse(null))
+                .with("Path", rewind.path().toString()).with("NewPath", rewind.newPath().toString())
                 .with("Moment", rewind.moment()).with("StartedAt", rewind.startedAt())
                 .with("StartedBy", rewind.starter().name()).with("Steps", rewind.steps()).with("Done", rewind.done())
                 .with("Skipped", rewind.skipped()).with("IsFinished", rewind.isFinished())

@@ -42,7 +42,7 @@ public final class Actors {
               FROM recent, %s
              WHERE actor_id IS NOT NULL AND (is_managed OR owner = ?::uuid)
              GROUP BY 1, 2, 3, 4, 5 ORDER BY last DESC LIMIT %d"""
-            .formatted(Chart.IS_CHANGE, Actor.DESCRIBE, MAX_LISTED);
+            .formatted(Chart.IS_CHANGE_OR_REWIND, Actor.DESCRIBE, MAX_LISTED);
     private static final String CHANGED_SPACES = WITH_SPACES + """
             SELECT space, space_name, start, last FROM spaces JOIN (
                    SELECT space, max(at) AS last
@@ -51,7 +51,7 @@ public final class Actors {
              WHERE last > start AND (is_managed OR ? AND EXISTS (
                        SELECT FROM directory.right_in_force, caller
                         WHERE space = spaces.space AND subject = ANY (subjects) AND may_change))
-             ORDER BY last DESC""".formatted(Chart.IS_CHANGE, Actor.HAS_ROW);
+             ORDER BY last DESC""".formatted(Chart.IS_CHANGE_OR_REWIND, Actor.HAS_ROW);
 
     /** An actor, with the number of its changes in the history, and the time of the last. */
     public record Recent(Actor actor, long changes, Instant last) {

@@ -23,26 +23,30 @@ public record Chart(Instant start, List<Bar> bars) {
     private static final Duration LONGEST_DAY = Duration.ofHours(25);  // when summer time ends
     /** Whether a row of {@code change} has changed the place or the content of its entry. */
     static final String IS_CHANGE = "action IN ('write', 'create', 'copy', 'move', 'trash', 'restore', 'delete')";
+    /** Only the first row of a rewind has the credential that started it. */
+    static final String IS_CHANGE_OR_REWIND = "(%s OR action = 'rewind')".formatted(IS_CHANGE);
 
     /** The placeholders are the table {@code given}, and the condition that selects the rows. */
     private static final String BARS = """
-            WITH asked AS (SELECT ?::timestamptz AS after, ?::timestamptz AS before, ?::text AS unit), given AS (%%s)
+            WITH asked AS (SELECT ?::timestamptz AS after, ?::timestamptz AS before, ?::text AS unit), given AS (%s)
             SELECT min(at), max(at),
                    sum(counted) FILTER (WHERE is_deletion), sum(counted) FILTER (WHERE NOT is_deletion)
               FROM directory.change, asked, given,
                    LATERAL (SELECT CASE WHEN is_folder THEN GREATEST(files, 1) ELSE 1 END,
                                    action IN ('trash', 'delete')) AS row (counted, is_deletion)
-             WHERE at > after AND at < COALESCE(before, 'infinity') AND %s AND %%s
-             GROUP BY date_trunc(unit, at) ORDER BY 1 LIMIT 9000""".formatted(IS_CHANGE);
+             WHERE at > after AND at < COALESCE(before, 'infinity') AND %s
+             GROUP BY date_trunc(unit, at) ORDER BY 1 LIMIT 9000""";
     /** The path finds the changes of a folder that has been deleted, and the number those under an earlier name. */
     private static final String OF_FOLDER = BARS.formatted(
             "SELECT ?::integer AS here, ?::bigint AS folder, ?::text AS prefix", """
-                    space = here AND (
-                        folder = ANY (folders || entry) OR action = 'move' AND folder = ANY (old_folders)
-                        OR starts_with(path, prefix) OR is_folder AND action = 'trash' AND starts_with(prefix, path))""");
+                    space = here AND %s
+                    AND (folder = ANY (folders || entry) OR action = 'move' AND folder = ANY (old_folders)
+                         OR starts_with(path, prefix)
+                         OR is_folder AND action = 'trash' AND starts_with(prefix, path))"""
+                    .formatted(IS_CHANGE));
     private static final String OF_ACTOR = BARS.formatted(
             "SELECT ?::integer[] AS spaces, ?::uuid AS actor_id, ?::text AS person",
-            "space = ANY (spaces) AND " + Actor.HAS_ROW);
+            "space = ANY (spaces) AND %s AND %s".formatted(IS_CHANGE_OR_REWIND, Actor.HAS_ROW));
 
     /**
      * The changes of one hour or minute. A folder counts as the files in it.

@@ -1,0 +1,298 @@
+package apidrive.directory.files.rewind;
+
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.REWIND_RUNNING;
+import static apidrive.directory.files.version.Precondition.NONE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import apidrive.common.wire.NodeId;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.files.change.Directory;
+import apidrive.directory.protocols.s3.Buckets;
+import apidrive.directory.protocols.s3.KeyDeletions;
+import apidrive.directory.protocols.s3.ObjectKey;
+import com.google.common.collect.Maps;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Bob's laptop is infected. He works in the folder {@code w/}, which Ada has shared with him. */
+class UndoTest extends RewindFixture {
+    private static final Undo BOB = Undo.of("bob");
+
+    private Instant moment;
+
+    @BeforeEach
+    void shareFolder() {
+        put(ada, "ada/w/a", 1);
+        put(ada, "ada/w/d/b", 2);
+        share(ada, "ada/w/", bob);
+        moment = directory.now();
+    }
+
+    @Test
+    void overwrites_renames_deletions_and_new_files_go_back() {
+        Map<String, Long> before = tree();
+        put(bob, "ada/w/a", 11, 12);
+        move(bob, "ada/w/a", "ada/w/a.locked");
+        put(bob, "ada/w/d/b.locked", 13);
+        delete(bob, "d/b");
+        move(bob, "ada/w/d/", "ada/w/new/deep/d/");
+        directory.copy(path("ada/w/new/"), Optional.empty(), path("ada/w/copy/"), bob, NONE, false);
+
+        assertThat(effects(BOB)).containsExactly("move w/a", "move w/d/", "restore w/d/b", "revert w/a",
+                "shared w/a", "shared w/d/", "shared w/d/b", "trash w/copy/", "trash w/new/",
+                "trash w/new/deep/d/b.locked");
+        undo(BOB);
+
+        assertThat(tree()).isEqualTo(before);
+        assertQuotaIsExact(1_000);
+    }
+
+    @Test
+    void a_file_returns_to_the_last_version_of_another_person() {
+        put(ada, "ada/w/a", 3);
+        put(bob, "ada/w/a", 11);
+        put(bob, "ada/w/d/b", 12);
+        put(ada, "ada/w/d/b", 4);
+        put(bob, "ada/w/d/b", 13);
+
+        undo(BOB);
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 3L, "w/d/b", 4L));
+    }
+
+    @Test
+    void a_later_version_of_another_person_stays_unless_it_is_chosen() {
+        List.of("ada/w/a", "ada/w/d/b", "ada/w/new").forEach(file -> {
+            put(bob, file, 11);
+            put(ada, file, 5);
+        });
+        assertThat(effects(BOB)).containsExactly("kept w/a", "kept w/d/b", "kept w/new");
+
+        undo(new Undo("bob", Set.of(id(ada, "ada/w/a")), false));
+        assertThat(files()).isEqualTo(Map.of("w/a", 1L, "w/d/b", 5L, "w/new", 5L));
+
+        undo(new Undo("bob", Set.of(), true));
+        assertThat(files()).isEqualTo(Map.of("w/a", 1L, "w/d/b", 2L));
+    }
+
+    @Test
+    void a_new_folder_stays_if_it_holds_the_files_of_others() {
+        put(bob, "ada/w/new/deep/his", 11);
+        put(ada, "ada/w/new/deep/hers", 5);
+        delete(bob, "new/");
+
+        undo(BOB);
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 1L, "w/d/b", 2L, "w/new/deep/hers", 5L));
+    }
+
+    @Test
+    void a_deleted_folder_merges_with_the_one_that_has_its_name() {
+        put(ada, "ada/w/d/c", 3);
+        delete(bob, "d/");
+        put(ada, "ada/w/d/c", 5);
+
+        undo(BOB);
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 1L, "w/d/b", 2L, "w/d/c", 5L, "w/d/c (2)", 3L));
+        assertQuotaIsExact(1_000);
+    }
+
+    @Test
+    void a_chosen_file_takes_its_name_back() {
+        long first = id(ada, "ada/w/a");
+        delete(bob, "a");
+        put(ada, "ada/w/a", 5);
+        assertThat(effects(BOB)).contains("kept w/a (2)");
+
+        undo(new Undo("bob", Set.of(first), false));
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 1L, "w/d/b", 2L));
+    }
+
+    @Test
+    void a_file_returns_although_another_person_has_deleted_the_emptied_folder() {
+        delete(bob, "d/b");
+        delete(ada, "d/");
+
+        undo(BOB);
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 1L, "w/d/b", 2L));
+    }
+
+    @Test
+    void a_folder_does_not_return_into_itself() {
+        put(ada, "ada/w/d/inner/c", 3);
+        move(bob, "ada/w/d/inner/", "ada/w/inner/");
+        move(ada, "ada/w/d/", "ada/w/inner/d/");
+
+        assertThat(effects(BOB)).containsExactly("kept w/inner/");
+    }
+
+    @Test
+    void what_was_moved_to_another_space_comes_back_as_a_copy() {
+        move(bob, "ada/w/d/", "bob/taken/");
+
+        undo(BOB);
+
+        assertThat(files()).containsEntry("w/d/b", 2L);
+        assertThat(sizes(bob, "bob/taken/b")).containsExactly(2L);
+    }
+
+    @Test
+    void a_version_that_was_deleted_by_its_s3_id_comes_back() {
+        Buckets buckets = new Buckets(directory, runner);
+        buckets.create("ada", "versioned", ada);
+        buckets.setVersioning("ada", "versioned", ada, true);
+        put(ada, "ada/versioned/key", 6, 7);
+        moment = directory.now();
+        String latest = database.texts("SELECT s3_id FROM directory.version ORDER BY stored_at DESC LIMIT 1").get(0);
+        new KeyDeletions(directory).delete(List.of(new KeyDeletions.Deletion(new ObjectKey("ada", "versioned", "key"),
+                Optional.of(latest), Optional.empty())), ada);
+        assertThat(files()).containsEntry("versioned/key", 6L);
+
+        undo(Undo.of("ada"));
+
+        assertThat(files()).containsEntry("versioned/key", 7L);
+    }
+
+    @Test
+    void the_preview_names_what_the_history_no_longer_has() {
+        delete(bob, "a");
+        trash.delete("ada", items(ada).get(0).number(), ada);
+        deleteExpiredTrash();
+
+        assertThat(effects(BOB)).containsExactly("lost w/a");
+    }
+
+    @Test
+    void changes_before_the_history_stay() {
+        put(bob, "ada/w/old", 11);
+        move(bob, "ada/w/a", "ada/w/renamed");
+        pass(Duration.ofDays(31));
+        put(bob, "ada/w/renamed", 12);
+
+        undo(BOB);
+
+        assertThat(files()).isEqualTo(Map.of("w/renamed", 1L, "w/d/b", 2L, "w/old", 11L));
+    }
+
+    @Test
+    void rows_without_an_account_are_undone_by_the_name() {
+        put(bob, "ada/w/a", 11);
+        database.execute("UPDATE directory.change SET account = NULL");
+
+        undo(BOB);
+
+        assertThat(files()).containsEntry("w/a", 1L);
+    }
+
+    @Test
+    void a_second_undo_can_go_further_back() {
+        Instant first = moment;
+        put(bob, "ada/w/a", 11);
+        moment = directory.now();
+        put(bob, "ada/w/a", 12);
+        undo(BOB);
+
+        moment = first;
+        undo(BOB);
+
+        assertThat(files()).containsEntry("w/a", 1L);
+    }
+
+    @Test
+    void the_undo_of_an_undo_keeps_later_work() {
+        put(bob, "ada/w/a", 11);
+        Rewind undo = undo(BOB);
+        put(ada, "ada/w/d/b", 5);
+
+        moment = undo.undoMoment();
+        undo(Undo.of(undo.id().toString()));
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 11L, "w/d/b", 5L));
+    }
+
+    @Test
+    void an_undo_can_be_limited_to_a_folder() {
+        put(bob, "ada/w/a", 11);
+        put(bob, "ada/w/d/b", 12);
+
+        rewinds.startUndo(path("ada/w/d/"), moment, BOB, ada);
+        finish();
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 11L, "w/d/b", 2L));
+    }
+
+    @Test
+    void a_recipient_undoes_only_himself_and_only_in_the_share() {
+        put(bob, "ada/w/a", 11);
+        put(bob, "ada/w/d/b", 12);
+        move(ada, "ada/w/d/", "ada/secret/d/");
+
+        assertThat(effects(BOB, bob)).containsExactly("revert w/a", "shared w/a");
+        assertThatThrownBy(() -> effects(Undo.of("ada"), bob)).matches(FORBIDDEN::matches);
+        assertThatThrownBy(() -> effects(Undo.of("eve"), person("eve"))).matches(FORBIDDEN::matches);
+        rewinds.startUndo(path("ada/"), moment, BOB, bob);
+        finish();
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 1L, "secret/d/b", 12L));
+        assertThat(rewinds.last("ada", bob).starter().name()).isEqualTo("bob");
+    }
+
+    @Test
+    void what_is_changed_while_the_undo_runs_is_left_alone() {
+        put(bob, "ada/w/a", 11);
+        put(bob, "ada/w/new/his", 12);
+        delete(bob, "d/b");
+        put(bob, "ada/w/other", 13);
+        AtomicInteger changes = new AtomicInteger();
+        Directory dying = new Directory(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () -> {
+            if (changes.incrementAndGet() > 1) {  // after the plan
+                throw new IllegalStateException("the node has died");
+            }
+        });
+        assertThatThrownBy(() -> new Rewinds(dying, runner).startUndo(path("ada/"), moment, BOB, ada))
+                .hasMessage("the node has died");
+        assertThatThrownBy(() -> rewinds.start(path("ada/"), moment, ada)).matches(REWIND_RUNNING::matches);
+
+        List.of("ada/w/a", "ada/w/new/hers", "ada/w/d/b").forEach(file -> put(ada, file, 5));
+
+        assertThat(finish().skipped()).isEqualTo(3);
+        assertThat(files()).isEqualTo(Map.of("w/a", 5L, "w/d/b", 5L, "w/new/hers", 5L, "w/new/his", 12L));
+    }
+
+    private Rewind undo(Undo undo) {
+        rewinds.startUndo(path("ada/"), moment, undo, ada);
+        Rewind finished = finish();
+        assertThat(finished.skipped()).isZero();
+        return finished;
+    }
+
+    private List<String> effects(Undo undo) {
+        return effects(undo, ada);
+    }
+
+    private List<String> effects(Undo undo, Caller caller) {
+        return rewinds.previewUndo(path("ada/"), moment, undo, caller, new Preview.Query(Optional.empty(), "", 100))
+                .items().stream().map(item -> item.effect().text() + " " + item.path()).sorted().toList();
+    }
+
+    private void delete(Caller caller, String path) {
+        trash.add(path("ada/w/" + path), caller, NONE);
+    }
+
+    private Map<String, Long> files() {
+        return Maps.filterValues(tree(), size -> size >= 0);
+    }
+}
