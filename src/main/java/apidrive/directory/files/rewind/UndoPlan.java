@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ import apidrive.directory.base.right.Rights;
 import apidrive.directory.files.rewind.Node.Move;
 import apidrive.directory.files.rewind.Node.Place;
 import apidrive.directory.files.rewind.Node.State;
+import apidrive.directory.files.rewind.UndoScope.Grant;
 
 /**
  * Decides where the entries of an undo go. The {@link Tree} says for each entry alone where it was before the actor
@@ -21,18 +23,18 @@ import apidrive.directory.files.rewind.Node.State;
  */
 final class UndoPlan {
     private final Tree tree;
-    private final Map<Long, Rights> granted;
+    private final Map<Long, List<Grant>> grants;
 
-    private UndoPlan(Tree tree, Map<Long, Rights> granted) {
+    private UndoPlan(Tree tree, List<Grant> grants) {
         this.tree = tree;
-        this.granted = granted;
+        this.grants = grants.stream().collect(Collectors.groupingBy(Grant::entry));
     }
 
     /** Reads the tree and applies the rules. Returns the steps in their order, without their numbers. */
     static Stream<Step> steps(Tree tree, UndoScope scope) throws SQLException {
         tree.read();
-        UndoPlan plan = new UndoPlan(tree, scope.granted());
-        if (!Rights.ALL.equals(scope.granted().get(tree.top().entry))) {
+        UndoPlan plan = new UndoPlan(tree, scope.grants());
+        if (!scope.grants().contains(Grant.all(tree.top().entry))) {
             tree.all().stream().filter(node -> node.touchedAt != null).forEach(plan::limitToRights);
         }
         plan.returning().forEach(plan::removeIfItCameFromTheTrash);
@@ -46,11 +48,11 @@ final class UndoPlan {
 
     /** The caller undoes only what it may change now, and learns nothing of the rest. */
     private void limitToRights(Node node) {
-        if (!mayRearrange(node.last) || !mayRearrange(node.goal)) {
+        if (!mayRearrange(node.last, node.touchedAt) || !mayRearrange(node.goal, node.touchedAt)) {
             node.move = Move.NONE;
             node.goal = node.last;
         }
-        Rights rights = rightsTo(node);
+        Rights rights = rightsTo(node, node.touchedAt);
         if (!rights.has(Right.READ) || !rights.has(Right.CHANGE)) {
             node.version = 0;
             node.isLost = false;
@@ -59,16 +61,17 @@ final class UndoPlan {
         }
     }
 
-    private boolean mayRearrange(Place place) {
+    private boolean mayRearrange(Place place, Instant changedAt) {
         return Stream.of(Right.READ, Right.ADD, Right.CHANGE, Right.DELETE)
-                .allMatch(rightsTo(tree.get(place.parent()))::has);
+                .allMatch(rightsTo(tree.get(place.parent()), changedAt)::has);
     }
 
     /** What has been deleted has the rights of the folder that it was in. */
-    private Rights rightsTo(Node node) {
+    private Rights rightsTo(Node node, Instant changedAt) {
         return tree.upFrom(node, above -> above.last)
-                .filter(above -> granted.containsKey(above.entry) && tree.isLive(above))
-                .map(above -> granted.get(above.entry)).reduce(Rights.NONE, Rights::or);
+                .filter(above -> grants.containsKey(above.entry) && tree.isLive(above))
+                .flatMap(above -> grants.get(above.entry).stream()).filter(grant -> grant.since().isBefore(changedAt))
+                .map(Grant::rights).reduce(Rights.NONE, Rights::or);
     }
 
     /** What the actor has taken out of a deleted folder goes back to the trash. */

@@ -5,12 +5,11 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
@@ -26,9 +25,16 @@ import apidrive.directory.files.lookup.PathLookup.Found;
  * @param folder  the folder in which they count
  * @param rewinds those whose steps count as the actor's: the rewinds that it has started, the earlier undos of the
  *                same changes, and their undos. So an undo can be repeated, also with an earlier moment
- * @param granted the caller's rights, by the entry to which they are given, with all that it contains
+ * @param grants  the caller's rights in the space
  */
-record UndoScope(Past past, Found folder, Actor actor, Undo undo, List<UUID> rewinds, Map<Long, Rights> granted) {
+record UndoScope(Past past, Found folder, Actor actor, Undo undo, List<UUID> rewinds, List<Grant> grants) {
+    /** Rights to an entry and all that it contains. They do not reach what was changed before {@code since}. */
+    record Grant(long entry, Rights rights, Instant since) {
+        static Grant all(long top) {
+            return new Grant(top, Rights.ALL, Instant.MIN);
+        }
+    }
+
     /** Whether a row of {@code change} is to be undone, given the columns of {@link #GIVEN}. */
     static final String HAS_ROW = """
             ((%s OR change.rewind = ANY (rewinds))
@@ -51,8 +57,9 @@ record UndoScope(Past past, Found folder, Actor actor, Undo undo, List<UUID> rew
                  UNION
                 SELECT rewind FROM counted JOIN started ON undone = id AND moment >= ?)
             SELECT id FROM counted""".formatted(Actor.HAS_ROW);
-    private static final String GRANTED = """
-            SELECT * FROM directory.right_in_force WHERE space = ? AND subject = ANY (?)""";
+    private static final String GRANTS = """
+            SELECT * FROM directory.right_in_force LEFT JOIN directory.share USING (space, entry, subject)
+             WHERE space = ? AND subject = ANY (?)""";
 
     /**
      * A moment before the history means its start. Throws FORBIDDEN unless the caller manages the space, or owns the
@@ -62,8 +69,8 @@ record UndoScope(Past past, Found folder, Actor actor, Undo undo, List<UUID> rew
             throws SQLException {
         Found top = Past.top(connection, path.space(), caller);
         boolean isManager = Past.mayLookBack(connection, top, caller);
-        Map<Long, Rights> granted = isManager ? Map.of(top.last(), Rights.ALL) : granted(connection, top, caller);
-        if (granted.values().stream().noneMatch(rights -> rights.has(Right.CHANGE))) {
+        List<Grant> grants = isManager ? List.of(Grant.all(top.last())) : grants(connection, top, caller);
+        if (grants.stream().noneMatch(grant -> grant.rights().has(Right.CHANGE))) {
             throw FORBIDDEN.because("you can undo changes only where you may change files");
         }
         Actor actor = Actor.find(connection, undo.actor());
@@ -75,14 +82,12 @@ record UndoScope(Past past, Found folder, Actor actor, Undo undo, List<UUID> rew
         List<UUID> rewinds = Sql.rows(connection, REWINDS, Sql::uuid, actor.id(), actor.person(), top.space(),
                 past.moment(), actor.id(), moment);
         return new UndoScope(past, path.isTop() ? top : PathLookup.require(connection, path, caller), actor, undo,
-                rewinds, granted);
+                rewinds, grants);
     }
 
-    private static Map<Long, Rights> granted(Connection connection, Found top, Caller caller) throws SQLException {
-        Map<Long, Rights> granted = new HashMap<>();
-        Sql.each(connection, GRANTED, row -> granted.merge(row.getLong("entry"), Rights.of(row), Rights::or),
-                top.space(), caller.subjects(connection));
-        return granted;
+    private static List<Grant> grants(Connection connection, Found top, Caller caller) throws SQLException {
+        return Sql.rows(connection, GRANTS, row -> new Grant(row.getLong("entry"), Rights.of(row),
+                Instants.nullable(row, "created_at").orElse(Instant.MIN)), top.space(), caller.subjects(connection));
     }
 
     /** The values for {@link #GIVEN}, followed by those for the rest of the statement. */

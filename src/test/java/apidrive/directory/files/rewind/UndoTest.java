@@ -251,6 +251,14 @@ class UndoTest extends RewindFixture {
     }
 
     @Test
+    void a_later_share_does_not_reach_what_was_changed_before_it() {
+        delete(bob, "d/");
+        database.execute("UPDATE directory.share SET created_at = clock_timestamp()");
+
+        assertThat(effects(BOB, bob)).isEmpty();
+    }
+
+    @Test
     void what_is_changed_while_the_undo_runs_is_left_alone() {
         put(bob, "ada/w/a", 11);
         put(bob, "ada/w/new/his", 12);
