@@ -111,7 +111,8 @@ public final class Actors {
             throw Actor.notFound();
         }
         Instant start = spaces.stream().map(ChangedSpace::start).min(Comparator.naturalOrder()).orElse(now);
-        return new Changes(actor, spaces, Chart.of(connection, actor, spaces, start, day));
+        return new Changes(actor, spaces,
+                Chart.of(connection, actor, spaces.stream().map(ChangedSpace::number).toList(), start, day));
     }
 
     private static Object[] parameters(Connection connection, Caller caller, Instant now, Object... more)

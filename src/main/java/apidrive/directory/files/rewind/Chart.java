@@ -65,10 +65,10 @@ public record Chart(Instant start, List<Bar> bars) {
     }
 
     /** Returns the hours since {@code start} or the minutes of a day, with the changes of an actor in some spaces. */
-    static Chart of(Connection connection, Actor actor, List<Actors.ChangedSpace> spaces, Instant start,
+    static Chart of(Connection connection, Actor actor, List<Integer> spaces, Instant start,
             Optional<Instant> day) throws SQLException {
         return read(connection, OF_ACTOR, start, day,
-                Sql.array(connection, "integer", spaces, Actors.ChangedSpace::number), actor.id(), actor.person());
+                Sql.array(connection, "integer", spaces, space -> space), actor.id(), actor.person());
     }
 
     private static Chart read(Connection connection, String sql, Instant start, Optional<Instant> day,
