@@ -15,8 +15,9 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 
 /**
- * Rewinds a space of 100,000 files, while another client lists a folder. The first rows are inserted by SQL, and have
- * no bytes: the folders are three days old, the files two, and a day ago each was overwritten and renamed.
+ * Rewinds a space of 100,000 files, and undoes what one person did there, while another client lists a folder. The
+ * first rows are inserted by SQL, and have no bytes: the folders are three days old, the files two, and a day ago that
+ * person overwrote and renamed each.
  */
 record LargeRewind(Testbed testbed) implements Section {
     private static final String DATABASE = "bench_rewind";
@@ -53,6 +54,16 @@ record LargeRewind(Testbed testbed) implements Section {
                    CASE number WHEN 1 THEN created_at ELSE placed_at END, CASE number WHEN 1 THEN placed_at END
               FROM directory.entry, generate_series(1, 2) AS number, sha256(int8send(2 * entry + number)) AS hash
              WHERE version = 2""";
+    private static final String LOG = """
+            INSERT INTO directory.change (space, position, at, actor, client, account, action, entry, path, folders,
+                                          old_path, old_folders, files)
+            SELECT space, row_number() OVER () + 1000, file.placed_at, name, '127.0.0.1/32', account, action,
+                   file.entry, folder.key || file.key, ARRAY[folder.parent, folder.entry],
+                   CASE action WHEN 'move' THEN folder.key || replace(file.key, 'locked', 'txt') END,
+                   CASE action WHEN 'move' THEN ARRAY[folder.parent, folder.entry] END, 1
+              FROM directory.entry AS file JOIN directory.space USING (space)
+              JOIN directory.entry AS folder USING (space), unnest('{write,move}'::text[]) AS action
+             WHERE file.version = 2 AND folder.entry = file.parent""";
     private static final String QUOTA = """
             UPDATE directory.space SET quota = 100000000000 WHERE name = 'ada';
             TRUNCATE directory.ledger, directory.ledger_difference;
@@ -66,22 +77,24 @@ record LargeRewind(Testbed testbed) implements Section {
     @Override
     public String measure() throws Exception {
         SpaceClient client = new SpaceClient(testbed.jetty("rewind", DATABASE, "--registration=true").get());
-        testbed.databases().execute(DATABASE, ENTRIES, PLACES, CONTENTS, VERSIONS, QUOTA, "VACUUM ANALYZE",
-                "CHECKPOINT");
+        testbed.databases().execute(DATABASE, ENTRIES, PLACES, CONTENTS, VERSIONS, LOG, QUOTA,
+                "VACUUM ANALYZE", "CHECKPOINT");
         Markdown table = new Markdown("the rewind", "steps", "preview, s", "rewind, s", "target",
                 "slowest listing meanwhile, ms");
-        String undo = addRow(table, client, "gives each file its name and content back", hoursAgo(36));
-        addRow(table, client, "undoes that", undo);
-        undo = addRow(table, client, "moves each file to the trash", hoursAgo(60));
-        addRow(table, client, "takes each file out of the trash", undo);
+        Document last = addRow(table, client, "undoes the person's 200,000 changes", hoursAgo(36) + "&by=ada");
+        addRow(table, client, "undoes that undo", undoTo(last) + "&by=" + last.text("Id").orElseThrow());
+        last = addRow(table, client, "gives each file its name and content back", hoursAgo(36));
+        addRow(table, client, "undoes that", undoTo(last));
+        last = addRow(table, client, "moves each file to the trash", hoursAgo(60));
+        addRow(table, client, "takes each file out of the trash", undoTo(last));
         return Markdown.format("### A rewind of %,d files\n\n", FILES) + table;
     }
 
-    /** Runs one rewind, and returns the time that undoes it. */
-    private static String addRow(Markdown table, SpaceClient client, String what, String moment) throws Exception {
-        double preview = Seconds.of(() -> call(client, "GET", "?rewind=" + moment));
+    /** Runs one rewind, and returns its last status. {@code query} begins with the moment. */
+    private static Document addRow(Markdown table, SpaceClient client, String what, String query) throws Exception {
+        double preview = Seconds.of(() -> call(client, "GET", "?rewind=" + query));
         long start = System.nanoTime();
-        Document status = call(client, "POST", "?rewind=" + moment);
+        Document status = call(client, "POST", "?rewind=" + query);
         double slowest = 0;
         while (!status.get("IsFinished", Boolean.class).orElseThrow()
                 && System.nanoTime() - start < MAX_WAIT.toNanos()) {
@@ -97,6 +110,10 @@ record LargeRewind(Testbed testbed) implements Section {
         table.row(what, Markdown.format("%,d", done), Markdown.format("%.1f", preview),
                 Markdown.format("%.1f", seconds), Markdown.atMost(TARGET_SECONDS, seconds, "%.0f"),
                 Markdown.format("%.0f", 1e3 * slowest));
+        return status;
+    }
+
+    private static String undoTo(Document status) {
         return status.text("UndoTo").orElseThrow();
     }
 
