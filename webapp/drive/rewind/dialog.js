@@ -3,12 +3,12 @@
 import { el, find } from '../../shared/dom.js';
 import { dayAndTime, sentence } from '../../shared/format.js';
 import { button, form, openDialog, submit } from '../../shared/forms.js';
+import { changesAnything, effectList } from '../../shared/rewind/effects.js';
+import { momentChooser } from '../../shared/rewind/moments.js';
 import { titleOf } from '../account.js';
 import { folderHash } from '../address.js';
-import { lastRewind, previewRewind } from '../api.js';
+import { changeChart, lastRewind, previewRewind } from '../api.js';
 import { stored } from '../encrypted.js';
-import { changesAnything, effectList } from './effects.js';
-import { momentChooser } from './moments.js';
 import { showRewind, startRewind } from './progress.js';
 
 /** Begins with the preview if a moment is given. */
@@ -39,7 +39,7 @@ export function openRewind({ Space, Path }, givenMoment) {
 
   function choose() {
     showStep('Loading…', async () => {
-      chooser ??= await momentChooser(folder, (moment) => showStep(...previewStep(moment)));
+      chooser ??= await momentChooser((day) => changeChart(folder, day), (moment) => showStep(...previewStep(moment)));
       return chooser;
     });
   }
@@ -59,7 +59,7 @@ export function openRewind({ Space, Path }, givenMoment) {
     return form([
       el('h3', { tabindex: -1 }, `Back to ${dayAndTime(moment)}`),
       preview.EarlierPath === null && el('p', {}, 'This folder did not exist at that time.'),
-      effectList(folder, moment, preview),
+      effectList(folder, preview, (page) => previewRewind(folder, moment, page)),
       el('p', { class: 'soft' }, changesAnything(preview)
         ? 'You can undo the rewind. What it replaces is kept as long as your versions have room.'
         : 'A rewind to that time would change nothing.'),

@@ -1,19 +1,21 @@
 // The first step of a rewind: the user chooses a day and one of its bursts of changes, or types a time.
 
-import { el } from '../../shared/dom.js';
-import { dayName, exactTime, sentence, timeOfDay } from '../../shared/format.js';
-import { button, field, form, submit } from '../../shared/forms.js';
-import { icon } from '../../shared/icons.js';
-import { changeChart } from '../api.js';
+import { el } from '../dom.js';
+import { dayName, exactTime, sentence, timeOfDay } from '../format.js';
+import { button, field, form, submit } from '../forms.js';
+import { icon } from '../icons.js';
 import { chart, daysOf, describe, legend, likeliestDay, startOfDay, sumOf } from './chart.js';
 
 const LONGEST_PAUSE = 120_000; // ms between two changes of one burst
 const SECOND = 1_000; // ms
 const MINUTE = 60_000; // ms
 
-/** Resolves with the elements of the step. Calls `onChoose` with a time in the form of RFC 3339. */
-export async function momentChooser(folder, onChoose) {
-  const history = await changeChart(folder);
+/**
+ * Resolves with the elements of the step. `loadChart` resolves with the bars of the whole history, or of the day that
+ * it is given. Calls `onChoose` with a time in the form of RFC 3339.
+ */
+export async function momentChooser(loadChart, onChoose) {
+  const history = await loadChart();
   if (history.Bars.length === 0) {
     return el('p', {}, `Nothing has changed here since ${exactTime(history.Start)}, when the history begins.`);
   }
@@ -39,7 +41,7 @@ export async function momentChooser(folder, onChoose) {
 
   async function showDay(day) {
     wanted = day;
-    const content = await changeChart(folder, day.start.toISOString())
+    const content = await loadChart(day.start.toISOString())
       .then(({ Bars }) => choices(burstsOf(Bars.filter(({ First }) => new Date(First) < startOfDay(day.start, 1)))), (
         failure,
       ) => [

@@ -1,7 +1,7 @@
 // The chart of a folder's changes by the day, in the local time zone. It is a group of radio buttons.
 
-import { el } from '../../shared/dom.js';
-import { count, dayName, weekday } from '../../shared/format.js';
+import { el } from '../dom.js';
+import { count, dayName, weekday } from '../format.js';
 
 const FEWEST_DAYS = 14; // are shown, if the history reaches back so far
 const RECENT_DAYS = 7; // with changes, among which one is chosen at first

@@ -1,11 +1,10 @@
 // The preview of a rewind: which files and folders it would change, and how.
 
-import { isFolder } from '../../shared/shares.js';
-import { el } from '../../shared/dom.js';
-import { plural } from '../../shared/format.js';
-import { button } from '../../shared/forms.js';
-import { icon } from '../../shared/icons.js';
-import { previewRewind } from '../api.js';
+import { isFolder } from '../shares.js';
+import { el } from '../dom.js';
+import { plural } from '../format.js';
+import { button } from '../forms.js';
+import { icon } from '../icons.js';
 
 /** For each effect: its icon, and what happens to one item and to several. Those with a `warning` start open. */
 const EFFECTS = {
@@ -40,11 +39,12 @@ const EFFECTS = {
 /** Whether the rewind of a preview would change anything. */
 export const changesAnything = ({ Counts }) => Object.keys(Counts).some((effect) => !EFFECTS[effect].warning);
 
-export const effectList = (folder, moment, preview) =>
+/** `loadPage` resolves with the preview for {only, after}. */
+export const effectList = (folder, preview, loadPage) =>
   el('div', { class: 'effects' }, Object.keys(EFFECTS)
-    .filter((effect) => preview.Counts[effect]).map((effect) => section(folder, moment, preview, effect)));
+    .filter((effect) => preview.Counts[effect]).map((effect) => section(folder, preview, effect, loadPage)));
 
-function section(folder, moment, { Counts, Entries }, effect) {
+function section(folder, { Counts, Entries }, effect, loadPage) {
   const { picture, one, several, warning } = EFFECTS[effect];
   const total = Counts[effect];
   const list = el('ul', { tabindex: 0, 'aria-label': `Items that ${several}` });
@@ -57,7 +57,7 @@ function section(folder, moment, { Counts, Entries }, effect) {
   const more = button('Show more', async () => {
     list.focus({ preventScroll: true });
     more.disabled = true;
-    more.textContent = await previewRewind(folder, moment, { only: effect, after })
+    more.textContent = await loadPage({ only: effect, after })
       .then((page) => append(page.Entries)).then(() => 'Show more', () => 'Not loaded. Try again');
     more.disabled = false;
   }, 'quiet');
