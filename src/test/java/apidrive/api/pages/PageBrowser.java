@@ -18,22 +18,22 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 
 /** A browser that uses the pages as a person does. */
-final class PageBrowser extends Browser {
+public final class PageBrowser extends Browser {
     private static final Duration STANDSTILL = Duration.ofMillis(700);  // a running transfer shows progress by then
 
     private String list = "#upload-rows";
 
     /** Downloads go to {@code downloads}. */
-    PageBrowser(Path folder) {
+    public PageBrowser(Path folder) {
         super(folder);
     }
 
-    void type(String field, CharSequence... keys) {
+    public void type(String field, CharSequence... keys) {
         awaitElement(By.name(field)).sendKeys(keys);
     }
 
     /** Clicks the button or link with this text or label, as soon as no dialog or menu covers it. */
-    void click(String label) {
+    public void click(String label) {
         await(() -> label + " in: " + text(), () -> {
             WebElement control = (WebElement) driver.executeScript("""
                     const top = [...document.querySelectorAll('dialog[open], :popover-open')].at(-1) ?? document;
@@ -55,20 +55,20 @@ final class PageBrowser extends Browser {
     }
 
     /** Clicks the checkbox whose label begins with {@code words}. */
-    void tick(String words) {
+    public void tick(String words) {
         click(By.xpath("//label[starts-with(., '" + words + "')]/input"));
     }
 
-    void awaitText(String words) {
+    public void awaitText(String words) {
         await(() -> words + " in: " + text(), () -> text().contains(words));
     }
 
-    String text() {
+    public String text() {
         return (String) driver.executeScript("return document.body?.innerText ?? ''");
     }
 
     /** Checks the page on each {@link Screen}, and ends on the light desktop. */
-    void assertFitsAndIsAccessible(String name) {
+    public void assertFitsAndIsAccessible(String name) {
         for (Screen screen : Lists.reverse(Screen.toCheck())) {
             emulate(screen);
             screenshot(name + "-" + screen);
@@ -122,7 +122,7 @@ final class PageBrowser extends Browser {
     }
 
     /** Fails if the console has a warning, except one about a status 4xx or with one of the {@code harmless} texts. */
-    void assertNoScriptFailed(String... harmless) {
+    public void assertNoScriptFailed(String... harmless) {
         assertThat(consoleWarnings()).allMatch(warning -> warning.contains("responded with a status of 4")
                 || Stream.of(harmless).anyMatch(warning::contains));
     }
@@ -133,7 +133,7 @@ final class PageBrowser extends Browser {
     }
 
     /** Waits for the download with this name and returns its path. */
-    Path download(String name) {
+    public Path download(String name) {
         Path file = downloads().resolve(name);
         await("a download " + name, () -> Files.exists(file)
                 && !Files.exists(downloads().resolve(name + ".crdownload")));

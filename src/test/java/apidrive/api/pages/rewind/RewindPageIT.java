@@ -1,4 +1,4 @@
-package apidrive.api.pages;
+package apidrive.api.pages.rewind;
 
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.invite;
@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import apidrive.api.pages.PageBrowser;
 import apidrive.api.pages.proxy.FaultProxy;
 import apidrive.app.TestNode;
 import apidrive.testing.TestAccounts;
