@@ -60,7 +60,6 @@ import apidrive.directory.files.log.Activity;
 import apidrive.directory.files.log.AdministratorReads;
 import apidrive.directory.files.log.ChangeFeed;
 import apidrive.directory.files.log.FoldJob;
-import apidrive.directory.files.log.LogSearch;
 import apidrive.directory.files.rewind.RewindJob;
 import apidrive.directory.files.rewind.Rewinds;
 import apidrive.directory.files.trash.Trash;
@@ -238,7 +237,7 @@ final class DriveModule implements AutoCloseable {
     List<Object> adminResources(Audit audit) {
         Database database = context.directoryDatabase();
         return Stream.concat(Stream.of(new FileAdminResource(database, directory, listing, audit),
-                new ChangeLogResource(new LogSearch(database)), new HifadhiResource(database),
+                new ChangeLogResource(database), new HifadhiResource(database),
                 new SearchIndexResource(new TextIndex(database)), new SosResource(blobs, audit)),
                 dtfc.adminResources(audit)).toList();
     }

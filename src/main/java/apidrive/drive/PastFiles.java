@@ -1,6 +1,7 @@
 package apidrive.drive;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.gate.Admission;
@@ -10,7 +11,9 @@ import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.files.listing.Entry;
 import apidrive.directory.files.listing.Listing;
+import apidrive.directory.files.log.LoggedChange;
 import apidrive.directory.files.rewind.Chart;
+import apidrive.directory.files.rewind.LogActors;
 import apidrive.directory.files.rewind.Preview;
 import apidrive.directory.files.rewind.Rewind;
 import apidrive.directory.files.rewind.Rewinds;
@@ -65,6 +68,11 @@ public final class PastFiles {
         admission.moveTo(RequestClass.HEAVY);
         return undo.isPresent() ? services.rewinds().startUndo(folder, moment, undo.get(), caller)
                 : services.rewinds().start(folder, moment, caller);
+    }
+
+    /** Describes the actors that the caller may undo in these rows of a space's log. */
+    public LogActors actorsOf(String space, List<LoggedChange> rows) {
+        return services.rewinds().actorsOf(space, rows, caller);
     }
 
     /** Returns the running or last rewind of a space. Throws NOT_FOUND if there has been none. */

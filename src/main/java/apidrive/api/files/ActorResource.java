@@ -42,11 +42,12 @@ public final class ActorResource {
         Actors.Changes changes = actors.changesOf(actor, Optional.ofNullable(day).map(one -> Fields.time("day", one)),
                 authenticator.requireAccountOrAdministrator(request));
         return RewindRoutes.withChart(describe(changes.actor()), changes.chart()).with("Spaces", changes.spaces()
-                .stream().map(space -> new Document().with("Space", space.name()).with("Last", space.last()))
+                .stream().map(space -> new Document().with("Space", space.name()).with("Last", space.last())
+                        .with("DisplayName", space.displayName()).with("IsEncrypted", space.isEncrypted()))
                 .toList());
     }
 
-    private static Document describe(Actor actor) {
+    static Document describe(Actor actor) {
         return new Document().with("Id", actor.id().toString()).with("Kind", actor.kind().text())
                 .with("Name", actor.name().orElse(null)).with("Account", actor.ownerName().orElse(null));
     }

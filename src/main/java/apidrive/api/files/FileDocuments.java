@@ -10,6 +10,7 @@ import apidrive.common.wire.Document;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.files.listing.Entry;
 import apidrive.directory.files.log.LoggedChange;
+import apidrive.directory.files.rewind.LogActors;
 import apidrive.directory.files.space.Spaces;
 import apidrive.directory.files.trash.Trash;
 import apidrive.directory.files.version.FileVersion;
@@ -69,11 +70,13 @@ public final class FileDocuments {
     }
 
     /** A row of the log, for people to read. */
-    public static Document activity(LoggedChange change) {
+    public static Document activity(LoggedChange change, LogActors actors) {
         return new Document().with("At", change.at()).with("Actor", change.actor().orElse(null))
                 .with("Action", change.action().text()).with("Path", change.path().orElse(null))
                 .with("OldPath", change.oldPath().orElse(null)).with("Detail", change.detail().orElse(null))
-                .with("Files", change.files());
+                .with("Files", change.files()).with("IsUndo", change.ids().undone().isPresent())
+                .with("Undone", actors.undone(change).map(ActorResource::describe).orElse(null))
+                .with("Undoable", actors.undoable(change).stream().map(ActorResource::describe).toList());
     }
 
     /** The quota of a space and what it uses, in bytes. */

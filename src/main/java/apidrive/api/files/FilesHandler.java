@@ -21,6 +21,7 @@ import apidrive.directory.files.listing.Entry;
 import apidrive.directory.files.listing.Listing;
 import apidrive.directory.files.log.LoggedChange;
 import apidrive.directory.files.log.Slice;
+import apidrive.directory.files.rewind.LogActors;
 import apidrive.directory.files.trash.Trash;
 import apidrive.directory.files.version.FileStat;
 import apidrive.directory.files.version.FileVersion;
@@ -151,7 +152,9 @@ public final class FilesHandler extends FileRoutes {
     private static Document activity(FileRequest request, Drive drive) {
         long before = request.has("after") ? request.number("after") : Long.MAX_VALUE;
         Slice<LoggedChange> found = drive.activity(request.path(), before, request.limit());
-        return new Document().with("Entries", found.items().stream().map(FileDocuments::activity).toList())
+        LogActors actors = drive.past().actorsOf(request.path().space(), found.items());
+        return new Document()
+                .with("Entries", found.items().stream().map(row -> FileDocuments.activity(row, actors)).toList())
                 .with("Next", found.next().orElse(null));
     }
 

@@ -1,6 +1,8 @@
 package apidrive.api.files;
 
 import static apidrive.testing.TestAccounts.administrator;
+import static apidrive.testing.TestAccounts.createGroup;
+import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
@@ -182,6 +184,30 @@ class ActivityTest {
         assertThat(bob.status("GET", ADA + "secret/?activity")).isEqualTo(404);
         assertThat(TestClient.of(node).read(link + "/?activity")).doesNotContain("Action");
         assertThat(TestClient.of(node).status("GET", FILES + "public/?activity")).isEqualTo(403);
+    }
+
+    @Test
+    void a_row_names_its_device_only_to_people_who_may_undo_it() {
+        TestClient viewer = invite(admin, "vic").documented();
+        createGroup(admin, "crew", "ada:manager", "bob:editor", "vic:viewer");
+        String crew = FILES + "crew/";
+        String rows = crew + "?activity";
+        ada.write(crew + "first", "text");
+        bob.signedOut().bearer(credential(bob, "token")).write(crew + "second", "text");
+        bob.signedOut().write(createLink(bob, "crew/", "Rights", List.of("add")) + "/third", "text");
+
+        assertThat(allPages(ada, rows, "Undoable.Kind"))
+                .containsExactly("link", "key", "person", "browser", "person");
+        assertThat(allPages(boss, LOG + "?space=crew", "Undoable.Kind"))
+                .isEqualTo(allPages(ada, rows, "Undoable.Kind"));
+        assertThat(allPages(bob, rows, "Undoable.Kind")).containsExactly("link", "key", "person");
+        assertThat(allPages(viewer, rows, "Undoable.Kind")).isEmpty();
+
+        String key = allPages(bob, rows, "Undoable.Id").get(1);
+        String undo = ada.ok("POST", crew + "?rewind=2000-01-01T00:00:00Z&by=" + key).text("Id").orElseThrow();
+        assertThat(allPages(ada, rows, "Undoable.Id")).contains(undo);
+        assertThat(allPages(bob, rows, "Undone.Name")).containsExactly("test");
+        assertThat(viewer.read(rows)).contains("\"IsUndo\":true").doesNotContain(key, undo);
     }
 
     @Test

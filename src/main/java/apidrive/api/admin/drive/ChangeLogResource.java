@@ -16,13 +16,16 @@ import java.util.stream.Collectors;
 import apidrive.api.admin.QueryParameters;
 import apidrive.api.files.FileDocuments;
 import apidrive.common.name.Printable;
+import apidrive.common.sql.Database;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.wire.Disposition;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.directory.base.path.FilePath;
 import apidrive.directory.files.log.LogSearch;
 import apidrive.directory.files.log.LoggedChange;
 import apidrive.directory.files.log.Slice;
+import apidrive.directory.files.rewind.LogActors;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
 import apidrive.http.Fields;
@@ -45,9 +48,11 @@ public final class ChangeLogResource {
     private static final Pattern FORMULA = Pattern.compile("(?<=^|;)(?=[\\p{Z}\"]*+[-=+@－＝＋＠])");
 
     private final LogSearch log;
+    private final Database database;
 
-    public ChangeLogResource(LogSearch log) {
-        this.log = log;
+    public ChangeLogResource(Database database) {
+        this.log = new LogSearch(database);
+        this.database = database;
     }
 
     /** Returns at most {@code limit} rows (1 to 1,000), newest first. A page that is not the last may be empty. */
@@ -57,7 +62,9 @@ public final class ChangeLogResource {
     public Document page(@QueryParam("limit") @DefaultValue("50") String limit, @Context UriInfo url) {
         Slice<LogSearch.Match> found =
                 log.find(filter(url), text(url, "after"), PageLimit.ofAnswer(QueryParameters.limit(limit)));
-        return new Document().with("Entries", found.items().stream().map(ChangeLogResource::describe).toList())
+        LogActors actors =
+                LogActors.of(database, found.items().stream().map(LogSearch.Match::change).toList(), actor -> true);
+        return new Document().with("Entries", found.items().stream().map(match -> describe(match, actors)).toList())
                 .with("Next", found.next().orElse(null));
     }
 
@@ -100,9 +107,10 @@ public final class ChangeLogResource {
                 .collect(Collectors.joining("\",\"", "\"", "\"\r\n"));
     }
 
-    private static Document describe(LogSearch.Match match) {
-        return FileDocuments.activity(match.change()).with("Space", match.space().orElse(null))
-                .with("Client", match.client());
+    private static Document describe(LogSearch.Match match, LogActors actors) {
+        boolean hasHistory = match.space().filter(space -> !FilePath.isPublic(space)).isPresent();
+        return FileDocuments.activity(match.change(), hasHistory ? actors : LogActors.NONE)
+                .with("Space", match.space().orElse(null)).with("Client", match.client());
     }
 
     private static LogSearch.Filter filter(UriInfo url) {

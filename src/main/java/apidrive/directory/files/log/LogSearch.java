@@ -25,7 +25,7 @@ public final class LogSearch {
     private static final Instant END = Instant.parse("9999-01-01T00:00:00Z");
     private static final Pattern CURSOR = Pattern.compile("(\\d{1,17})-(\\d{1,18})");
     private static final String SEARCH = """
-            SELECT (SELECT name FROM directory.space WHERE space = change.space) AS space_name, *
+            SELECT (SELECT name FROM directory.space WHERE space = change.space) AS space_name, %2$s AS source, *
               FROM (SELECT actor = COALESCE(?, actor) AND action = COALESCE(?, action)
                            AND strpos(lower(concat_ws(E'\\n', path, old_path)), lower(?)) > 0 AS is_match, *
                       FROM (SELECT row_number() OVER (ORDER BY at DESC, number DESC) AS step, *
@@ -33,7 +33,7 @@ public final class LogSearch {
                              WHERE (?::integer IS NULL OR space = ?) AND at >= ? AND at < ? AND (at, number) < (?, ?)
                              ORDER BY at DESC, number DESC LIMIT %1$d) AS examined) AS change
              WHERE is_match OR step = %1$d
-             ORDER BY at DESC, number DESC LIMIT ?""".formatted(Slice.MAX_EXAMINED);
+             ORDER BY at DESC, number DESC LIMIT ?""".formatted(Slice.MAX_EXAMINED, LoggedChange.SOURCE);
     /** Plans each query anew, because spaces differ in size. JIT compilation would take longer than the query. */
     private static final String SETTINGS = """
             SELECT set_config('plan_cache_mode', 'force_custom_plan', true), set_config('jit', 'off', true)""";

@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Instants;
@@ -22,14 +23,33 @@ import apidrive.directory.files.change.Action;
  * @param files    the files whose place or content has changed
  */
 public record LoggedChange(long position, Instant at, Optional<String> actor, Action action, Optional<Long> entry,
-        boolean isFolder, Optional<String> path, Optional<String> oldPath, Optional<String> detail, long files) {
-    /** Reads the columns of {@code change} by their names. */
+        boolean isFolder, Optional<String> path, Optional<String> oldPath, Optional<String> detail, long files,
+        Ids ids) {
+    /** The id of the credential, session or link that has made a row of {@code change}; null if there is none. */
+    public static final String SOURCE = "COALESCE(credential, substring(actor FROM '^link ([0-9a-f-]{36})$')::uuid)";
+
+    /**
+     * The ids by which a row can be undone. Not every caller that sees the row may know them.
+     *
+     * @param source of the credential, session or link
+     * @param rewind of the rewind that the row starts, or is a step of
+     * @param undone of the actor whose undo the row starts
+     */
+    public record Ids(Optional<UUID> account, Optional<UUID> source, Optional<UUID> rewind, Optional<UUID> undone) {
+    }
+
+    /** Reads the columns of {@code change} by their names, and {@link #SOURCE} as {@code source}. */
     public static LoggedChange of(ResultSet row) throws SQLException {
         return new LoggedChange(row.getLong("position"), Instants.instant(row, row.findColumn("at")),
                 Optional.ofNullable(row.getString("actor")), Action.of(row.getString("action")),
                 Optional.ofNullable(row.getObject("entry", Long.class)), row.getBoolean("is_folder"),
                 Optional.ofNullable(row.getString("path")), Optional.ofNullable(row.getString("old_path")),
-                Optional.ofNullable(row.getString("detail")), row.getLong("files"));
+                Optional.ofNullable(row.getString("detail")), row.getLong("files"),
+                new Ids(id(row, "account"), id(row, "source"), id(row, "rewind"), id(row, "undone")));
+    }
+
+    private static Optional<UUID> id(ResultSet row, String column) throws SQLException {
+        return Optional.ofNullable(row.getObject(column, UUID.class));
     }
 
     /** The {@linkplain PageLimit#bytes(String) bytes} of its texts in an answer. */

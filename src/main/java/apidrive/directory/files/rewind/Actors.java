@@ -15,6 +15,7 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
 import apidrive.directory.base.right.Caller;
+import apidrive.directory.files.log.LoggedChange;
 
 /** Searches the log for the actors that a caller may undo, and for their changes. Thread-safe. */
 public final class Actors {
@@ -26,14 +27,13 @@ public final class Actors {
     private static final String WITH_SPACES = """
             WITH caller AS (SELECT ?::boolean AS administers, ?::text[] AS subjects, ?::timestamptz AS now),
             spaces AS MATERIALIZED (
-                SELECT space, name AS space_name, %s AS start, administers OR 'manager ' || account = ANY (subjects)
-                       AS is_managed
+                SELECT space, name AS space_name, account AS holder, key_id IS NOT NULL AS is_encrypted, %s AS start,
+                       administers OR 'manager ' || account = ANY (subjects) AS is_managed
                   FROM directory.space, caller WHERE account IS NOT NULL)
             """.formatted(Past.HISTORY_START);
     private static final String RECENT = WITH_SPACES + """
             , recent AS (
-                SELECT COALESCE(credential, substring(actor FROM '^link ([0-9a-f-]{36})$')::uuid) AS actor_id,
-                       account AS logged_account, count(*) AS changes, max(at) AS last, is_managed
+                SELECT %s AS actor_id, account AS logged_account, count(*) AS changes, max(at) AS last, is_managed
                   FROM directory.change JOIN spaces USING (space)
                  WHERE at > (SELECT min(start) FROM spaces) AND at > start AND %s
                    AND (is_managed OR account = ?::uuid OR account IS NULL)
@@ -42,9 +42,10 @@ public final class Actors {
               FROM recent, %s
              WHERE actor_id IS NOT NULL AND (is_managed OR owner = ?::uuid)
              GROUP BY 1, 2, 3, 4, 5 ORDER BY last DESC LIMIT %d"""
-            .formatted(Chart.IS_CHANGE_OR_REWIND, Actor.DESCRIBE, MAX_LISTED);
+            .formatted(LoggedChange.SOURCE, Chart.IS_CHANGE_OR_REWIND, Actor.DESCRIBE, MAX_LISTED);
     private static final String CHANGED_SPACES = WITH_SPACES + """
-            SELECT space, space_name, start, last FROM spaces JOIN (
+            SELECT space, space_name, start, last, (SELECT display_name FROM directory.account WHERE account = holder),
+                   is_encrypted FROM spaces JOIN (
                    SELECT space, max(at) AS last
                      FROM directory.change, (SELECT ?::uuid, ?::text) AS given (actor_id, person)
                     WHERE at > (SELECT min(start) FROM spaces) AND %s AND %s GROUP BY space) AS changed USING (space)
@@ -63,7 +64,8 @@ public final class Actors {
      * @param start when its history begins
      * @param last  the time of the actor's last change there
      */
-    public record ChangedSpace(int number, String name, Instant start, Instant last) {
+    public record ChangedSpace(int number, String name, Instant start, Instant last, String displayName,
+            boolean isEncrypted) {
     }
 
     /** The spaces in which the caller may undo an actor, the latest first, and the actor's changes in all of them. */
@@ -104,7 +106,8 @@ public final class Actors {
     private static Changes changes(Connection connection, Actor actor, Optional<Instant> day, Caller caller,
             Instant now) throws SQLException {
         List<ChangedSpace> spaces = Sql.rows(connection, CHANGED_SPACES, row -> new ChangedSpace(row.getInt(1),
-                row.getString(2), Instants.instant(row, 3), Instants.instant(row, 4)),
+                row.getString(2), Instants.instant(row, 3), Instants.instant(row, 4), row.getString(5),
+                row.getBoolean(6)),
                 parameters(connection, caller, now, actor.id(), actor.person(), actor.belongsTo(caller)));
         if (spaces.isEmpty() && actor.kind() != Actor.Kind.PERSON && !actor.belongsTo(caller)
                 && !caller.isAdministrator()) {

@@ -6,10 +6,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.directory.files.change.Action;
 import apidrive.directory.files.lookup.PathLookup.Found;
 
 /**
@@ -21,8 +23,12 @@ import apidrive.directory.files.lookup.PathLookup.Found;
 public record Chart(Instant start, List<Bar> bars) {
 
     private static final Duration LONGEST_DAY = Duration.ofHours(25);  // when summer time ends
-    /** Whether a row of {@code change} has changed the place or the content of its entry. */
-    static final String IS_CHANGE = "action IN ('write', 'create', 'copy', 'move', 'trash', 'restore', 'delete')";
+    /** The actions that change the place or the content of their entry. */
+    static final List<Action> CHANGES = List.of(Action.WRITE, Action.CREATE, Action.COPY, Action.MOVE, Action.TRASH,
+            Action.RESTORE, Action.DELETE);
+    /** Whether a row of {@code change} has one of these. */
+    static final String IS_CHANGE =
+            CHANGES.stream().map(Action::text).collect(Collectors.joining("', '", "action IN ('", "')"));
     /** Only the first row of a rewind has the credential that started it. */
     static final String IS_CHANGE_OR_REWIND = "(%s OR action = 'rewind')".formatted(IS_CHANGE);
 

@@ -29,6 +29,7 @@ import apidrive.directory.files.log.ChangeTable;
 import apidrive.directory.files.log.EntryPath;
 import apidrive.directory.files.log.Event;
 import apidrive.directory.files.log.Fold;
+import apidrive.directory.files.log.LoggedChange;
 import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.files.version.FileVersion;
 
@@ -175,6 +176,12 @@ public final class Rewinds {
             Order order = new Order(folder, moment, Optional.of(scope.actor().id()));
             return begin(scope.past(), order, folder, caller, now, same -> start.store(connection, space, steps));
         }));
+    }
+
+    /** Describes the actors that the caller may undo in these rows of a space's log; none in a public space. */
+    public LogActors actorsOf(String space, List<LoggedChange> rows, Caller caller) {
+        return FilePath.isPublic(space) ? LogActors.NONE : LogActors.of(database, rows,
+                database.inSnapshot(connection -> UndoScope.mayUndo(connection, space, caller)));
     }
 
     private Rewind runBriefly(Rewind begun) {

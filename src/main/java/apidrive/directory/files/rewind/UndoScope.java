@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Instants;
@@ -83,6 +84,14 @@ record UndoScope(Past past, Found folder, Actor actor, Undo undo, List<UUID> rew
                 past.moment(), actor.id(), moment);
         return new UndoScope(past, path.isTop() ? top : PathLookup.require(connection, path, caller), actor, undo,
                 rewinds, grants);
+    }
+
+    /** Returns the test whether {@link #of} accepts an actor in this private space. */
+    static Predicate<Actor> mayUndo(Connection connection, String space, Caller caller) throws SQLException {
+        Found top = Past.top(connection, space, caller);
+        boolean isManager = Past.mayLookBack(connection, top, caller);
+        boolean mayChange = grants(connection, top, caller).stream().anyMatch(one -> one.rights().has(Right.CHANGE));
+        return actor -> isManager || (mayChange && actor.belongsTo(caller));
     }
 
     private static List<Grant> grants(Connection connection, Found top, Caller caller) throws SQLException {
