@@ -4,10 +4,13 @@ import { isFolder, nameOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { exactTime, plural, sentence } from '../shared/format.js';
 import { button, openDialog } from '../shared/forms.js';
+import { actorName } from '../shared/rewind/actor.js';
+import { sourceOf, undoSinceButton } from '../shared/rewind/offers.js';
 import { account, titleOf } from './account.js';
 import { parentOf } from './address.js';
 import { activity } from './api.js';
 import { plainPath } from './encrypted.js';
+import { undoHere } from './rewind/undo.js';
 
 const ROWS = 50;
 const MOST_REQUESTS = 10; // for one click; an answer may have no row, and only say where the search goes on
@@ -32,7 +35,7 @@ const DEEDS = new Map(Object.entries({
   delete: (it, { Actor }) => (Actor === LIFECYCLE ? `deleted ${it}` : `deleted ${it} for good`),
   purge: (it) => `deleted ${it} from the trash`,
   prune: (it) => `deleted an earlier version of ${it}`,
-  rewind: (it, { Detail }) => `rewound ${it}${Date.parse(Detail) ? ` to ${exactTime(Detail)}` : ''}`,
+  rewind: rewound,
   share: (it, { Detail }) => `shared ${it} ${recipientOf(Detail)}`,
   unshare: (it, { Detail }) => `stopped sharing ${it} ${recipientOf(Detail)}`,
   read: (it) => `opened ${it} as an administrator`,
@@ -47,10 +50,15 @@ export function openActivity(item) {
   const list = el('ul', { class: 'activity', tabindex: 0, 'aria-label': 'Changes, the newest first' });
   const end = el('div', { role: 'status' }, el('p', { class: 'soft' }, 'Loading…'));
 
+  const undo = (request) => {
+    dialog.close();
+    return undoHere(request);
+  };
+
   async function load(after) {
     try {
       const { changes, next } = await findChanges(item, after);
-      list.append(...changes.map((change) => line(change, item)));
+      list.append(...changes.map((change) => line(change, item, undo)));
       list.hidden = list.childElementCount === 0;
       end.replaceChildren(
         next
@@ -94,20 +102,21 @@ async function findChanges(item, after) {
   };
 }
 
-function line(change, item) {
+function line(change, item, undo) {
   const subject = change.to ?? change.from;
   const it = isFolder(subject) && subject.Path !== '' ? `the folder ${quoted(subject)}` : quoted(subject);
   const deed = DEEDS.get(change.Action)?.(it, change) ?? `changed ${it}`;
   const folder = parentOf(subject);
   const isBelow = isFolder(item) && folder.Path.length > item.Path.length;
-  return el('li', {}, el('strong', {}, actorOf(change)), ` ${deed}`,
-    el('small', {},
-      [
-        exactTime(change.At),
-        isBelow && `in ${quoted(folder)}`,
-        isFolder(subject) && change.Files > 0 && plural(change.Files, 'file'),
-      ]
-        .filter(Boolean).join(' · ')));
+  const about = [
+    exactTime(change.At),
+    isBelow && `in ${quoted(folder)}`,
+    isFolder(subject) && change.Files > 0 && plural(change.Files, 'file'),
+    sourceOf(change) && `with ${sourceOf(change)}`,
+  ];
+  return el('li', {},
+    el('div', {}, el('strong', {}, actorOf(change)), ` ${deed}`, el('small', {}, about.filter(Boolean).join(' · '))),
+    undoSinceButton(change, `${actorOf(change)} ${deed}`, undo));
 }
 
 function actorOf({ Actor, Detail }) {
@@ -124,6 +133,12 @@ function actorOf({ Actor, Detail }) {
     return Detail ? `“${Detail}”, with a link,` : 'Someone with a link'; // the detail is the name that was given
   }
   return Actor;
+}
+
+function rewound(it, { Detail, IsUndo, Undone }) {
+  const time = (word) => (Date.parse(Detail) ? ` ${word} ${exactTime(Detail)}` : '');
+  const changes = Undone ? `the changes of ${actorName(Undone)}` : 'some changes';
+  return IsUndo ? `undid ${changes} in ${it}${time('since')}` : `rewound ${it}${time('to')}`;
 }
 
 function moved(it, { from, to }) {

@@ -5,9 +5,10 @@ import { isFolder, nameOf, urlOf } from '../shared/shares.js';
 import { withoutFinderFiles } from '../shared/finder.js';
 import { drive, encodePath, send } from '../shared/http.js';
 import { isFragile } from '../shared/names.js';
+import { withPlainPaths } from '../shared/rewind/effects.js';
 import { keyInParent, parentOf } from './address.js';
 import { plainSize } from './crypto/content.js';
-import { isEncrypted, stateOf } from './crypto/keyring.js';
+import { isEncrypted, isReadable } from './crypto/keyring.js';
 import { decryptEntries, plainPath, stored } from './encrypted.js';
 
 /** @import { Place } from './address.js' */
@@ -103,7 +104,7 @@ export async function listFolder(folder) {
  * @param {Place[]} entries
  */
 export async function itemsOfSpaces(entries) {
-  const readable = entries.filter(({ Space }) => ['plain', 'open'].includes(stateOf(Space)));
+  const readable = entries.filter(({ Space }) => isReadable(Space));
   const items = (await Promise.all(readable.map((entry) => decryptEntries(entry, [entry], 'Path')))).flat()
     .map((item) => ({ ...item, key: `${item.Space}/${item.Path}`, Name: nameOf(item) }));
   items.forEach(rememberId);
@@ -228,37 +229,20 @@ export async function restoreGroup(group) {
 export const changeChart = (folder, day = true) => request('GET', folder, { chart: day });
 
 /**
- * Returns what a rewind would change, with plain paths. An entry's `StoredPath` is the one for `after`.
+ * Returns what a rewind would change, with plain paths.
  * @param {Place} folder
  * @param {string} moment
  * @param {Query} [query]
  */
-export async function previewRewind(folder, moment, query = {}) {
-  const { EarlierPath, Counts, Entries } = await request('GET', folder, { rewind: moment, ...query });
-  const plain = (path) => plainPath(folder.Space, path);
-  return {
-    EarlierPath: await plain(EarlierPath),
-    Counts,
-    Entries: await Promise.all(
-      Entries.map(async (entry) => ({
-        ...entry,
-        StoredPath: entry.Path,
-        Path: await plain(entry.Path),
-        From: await plain(entry.From),
-      })),
-    ),
-  };
-}
+export const previewRewind = async (folder, moment, query = {}) =>
+  withPlainPaths(await request('GET', folder, { rewind: moment, ...query }), (path) => plainPath(folder.Space, path));
 
 /**
  * Starts to rewind a folder, which is given as the server knows it. Resolves with the status.
  * @param {Place} storedFolder
- * @param {string} moment
+ * @param {Query} query
  */
-export const rewind = (storedFolder, moment) => send('POST', fileUrl(storedFolder, { rewind: moment }));
-
-/** @param {string} Space */
-export const lastRewind = (Space) => send('GET', fileUrl({ Space, Path: '' }, { rewind: true }));
+export const rewind = (storedFolder, query) => send('POST', fileUrl(storedFolder, query));
 
 /** @param {Place & {Number: number}} item */
 export const deleteForever = (item) => send('DELETE', fileUrl({ ...item, Path: '' }, { trash: item.Number }));

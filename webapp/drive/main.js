@@ -17,6 +17,7 @@ import { focusList, keepScrollPosition, reveal, runShortcut, selectAll, selectKe
   showUploads } from './list.js';
 import { closeFile, openFile } from './open-file.js';
 import { resumeRewind } from './rewind/progress.js';
+import { takeUndoRequest, undoHere } from './rewind/undo.js';
 import { showSearchControls } from './search/controls.js';
 import { focusSearch, showSearchText } from './search/field.js';
 import { createUploads } from './uploads.js';
@@ -60,6 +61,11 @@ function uploadRows() {
 }
 
 function navigate({ oldURL }) {
+  const undo = takeUndoRequest(new URL(oldURL).hash);
+  if (undo) {
+    undoHere(undo);
+    return;
+  }
   const address = currentAddress();
   closeFile();
   showSearchText();
@@ -209,8 +215,9 @@ function start(session) {
     event.preventDefault(); // the URL fragment names the view
     focusList();
   });
+  const undo = takeUndoRequest('');
   showSearchText();
-  load().then(resumeRewind);
+  load().then(resumeRewind).then(() => undo && undoHere(undo));
   follow(refresh);
 }
 

@@ -8,6 +8,7 @@ import { drive, send } from '../shared/http.js';
 import { faceTile, iconTile } from '../shared/icons.js';
 import { row } from '../shared/parts.js';
 import { qrCode } from '../shared/qr.js';
+import { undoLinkButton } from '../shared/rewind/offers.js';
 import { actionsOf, allShares, badgeOf, isActive, isBucket, nameOf, subjectOf, termsOf } from '../shared/shares.js';
 import { peopleField } from './people-field.js';
 import { NO_RULES, chosenEnd, chosenRights, chosenTerms, endFields, linkFields, rightsField,
@@ -116,6 +117,7 @@ async function showExisting(box, target, rules) {
           .show(linkField('Link', share.Url, 'primary'), linkCode(share.Url))),
       share.MayTakeOver && takeOverButton([share], name, reload),
       share.MayChange && iconButton('pen', 'Edit', fullName(share), () => openEditDialog(share, rules, reload)),
+      undoLinkButton(share, name),
       ...actionsOf(share, reload),
     );
   try {

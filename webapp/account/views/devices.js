@@ -9,6 +9,7 @@ import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
 import { poll } from '../../shared/poll.js';
 import { qrCode } from '../../shared/qr.js';
+import { offerUndo, undoIcon } from '../../shared/rewind/offers.js';
 import { date, sentence, timeOfDay } from '../../shared/format.js';
 import { CREDENTIALS, confirmRevocation } from './revocation.js';
 
@@ -44,9 +45,13 @@ function deviceRow(device, reload) {
   const disconnect = () =>
     confirmRevocation(device, 'Disconnect',
       'It stops syncing, and can no longer open your files. The files that it has downloaded stay on it.', reload);
-  const erase = () => confirmWipe(Name, () => send('POST', drive(`account/devices/${device.Id}/wipe`)).then(reload));
+  const erase = () =>
+    confirmWipe(Name,
+      () =>
+        send('POST', drive(`account/devices/${device.Id}/wipe`)).then(reload).then(() => offerUndo(device.Id, Name)));
   return row({ tile: iconTile(/^(Android|iOS) /.test(Name) ? 'phone' : 'screen'), name: el('bdi', {}, Name), about },
-    button('Disconnect', disconnect, '', Name), UsedAt && button('Disconnect and erase', erase, '', Name));
+    UsedAt && undoIcon(device.Id, Name), button('Disconnect', disconnect, '', Name),
+    UsedAt && button('Disconnect and erase', erase, '', Name));
 }
 
 function instructions(onScan) {

@@ -6,6 +6,7 @@ import { button, confirmAction, field, form, newPasswordField, openDialog, submi
 import { drive, withMessages, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
+import { offerUndo, undoButton } from '../../shared/rewind/offers.js';
 import { LOCKED_OUT, signIn } from '../../shared/session.js';
 import { date } from '../../shared/format.js';
 import { loadSignOn } from '../../shared/sign-on.js';
@@ -72,10 +73,11 @@ function sessionRow({ Id, Client, UserAgent, CreatedAt, UsedAt, IsCurrent }, rel
   const name = browserName(UserAgent ?? '');
   const end = () =>
     confirmAction(`Sign out ${name}?`, 'It must then sign in again.', 'Sign out',
-      () => send('DELETE', `${SESSIONS}/${Id}`).then(reload));
+      () => send('DELETE', `${SESSIONS}/${Id}`).then(reload).then(() => offerUndo(Id, name)));
   return row({
     tile: iconTile('screen'),
     name,
     about: `${Client} · since ${date(CreatedAt)} · last used ${date(UsedAt ?? CreatedAt)}`,
-  }, IsCurrent ? el('span', { class: 'badge good' }, 'This browser') : button('Sign out', end, '', name));
+  }, undoButton(Id, name),
+    IsCurrent ? el('span', { class: 'badge good' }, 'This browser') : button('Sign out', end, '', name));
 }

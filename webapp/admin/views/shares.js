@@ -3,6 +3,7 @@
 import { actionsOf, badgeOf, nameOf, subjectOf, termsOf, tileOf } from '../../shared/shares.js';
 import { takeOverButton } from '../../shared/hand-over.js';
 import { encodePath } from '../../shared/http.js';
+import { undoLinkButton } from '../../shared/rewind/offers.js';
 import * as api from '../api.js';
 import { card, el, head, table } from '../dom.js';
 import { count, date } from '../format.js';
@@ -57,6 +58,7 @@ export const shares = {
             kind: 'actions',
             cell: (share) => [
               isStopped(share) && takeOverButton([share], nameOf(share), reload),
+              undoLinkButton(share, nameOf(share)),
               ...actionsOf(share, onDeleted(share)),
             ],
           },

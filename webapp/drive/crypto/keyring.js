@@ -24,6 +24,9 @@ export const hasKeyPair = () => reported.Key !== null;
 
 export const isEncrypted = ({ Space }) => Boolean(reportedSpace(Space) || seenId(Space));
 
+/** Whether this page can read the names in a space now. */
+export const isReadable = (space) => ['plain', 'open'].includes(stateOf(space));
+
 export const offerOf = (space) => offers.get(space);
 
 export const ownFingerprint = () => envelopes.fingerprint(own.publicKey);

@@ -1,13 +1,14 @@
 // The dialog that rewinds a folder: the user chooses a moment, sees what would change, and confirms.
 
-import { el, find } from '../../shared/dom.js';
-import { dayAndTime, sentence } from '../../shared/format.js';
-import { button, form, openDialog, submit } from '../../shared/forms.js';
-import { changesAnything, effectList } from '../../shared/rewind/effects.js';
-import { momentChooser } from '../../shared/rewind/moments.js';
+import { el } from '../../shared/dom.js';
+import { dayAndTime } from '../../shared/format.js';
+import { form, openDialog, submit } from '../../shared/forms.js';
+import { ROOM_NOTE, changesAnything, effectList } from '../../shared/rewind/effects.js';
+import { lastRewind } from '../../shared/rewind/progress.js';
+import { rewindSteps } from '../../shared/rewind/steps.js';
 import { titleOf } from '../account.js';
 import { folderHash } from '../address.js';
-import { changeChart, lastRewind, previewRewind } from '../api.js';
+import { changeChart, previewRewind } from '../api.js';
 import { stored } from '../encrypted.js';
 import { showRewind, startRewind } from './progress.js';
 
@@ -15,39 +16,10 @@ import { showRewind, startRewind } from './progress.js';
 export function openRewind({ Space, Path }, givenMoment) {
   const folder = { Space, Path };
   const dialog = openDialog(`Rewind “${titleOf(folder)}”`);
-  const content = el('div', { class: 'rewind', tabindex: -1 });
-  let chooser = null; // stays, so that Back returns to the same day
-  let latestStep = 0;
-
-  /** Shows the element that `build` resolves with. If calls overlap, the last one wins. */
-  async function showStep(waiting, build, ...onFailure) {
-    const step = ++latestStep;
-    content.replaceChildren(el('p', { class: 'soft', role: 'status' }, waiting));
-    content.focus();
-    const element = await build().catch((failure) =>
-      el('div', { class: 'stack' }, el('p', { class: 'error', role: 'alert' }, sentence(failure.message)),
-        el('div', { class: 'buttons' }, onFailure, button('Try again', () => showStep(waiting, build, ...onFailure))))
-    );
-    if (step === latestStep) {
-      content.replaceChildren(element);
-      content.querySelector(':checked')?.scrollIntoView({ block: 'nearest', inline: 'center' });
-      find(content, ':checked, h3[tabindex]')?.focus();
-    }
-  }
-
-  const back = () => button('Back', choose, 'quiet');
-
-  function choose() {
-    showStep('Loading…', async () => {
-      chooser ??= await momentChooser((day) => changeChart(folder, day), (moment) => showStep(...previewStep(moment)));
-      return chooser;
-    });
-  }
-
-  const previewStep = (moment) => ['Comparing with that time…', async () => {
+  const steps = rewindSteps((day) => changeChart(folder, day), async (moment, back) => {
     const preview = await previewRewind(folder, moment);
     const start = async () => {
-      await startRewind(await stored(folder), moment);
+      await startRewind(await stored(folder), { rewind: moment });
       dialog.close();
     };
     const browse = preview.EarlierPath !== null
@@ -61,17 +33,13 @@ export function openRewind({ Space, Path }, givenMoment) {
       preview.EarlierPath === null && el('p', {}, 'This folder did not exist at that time.'),
       effectList(folder, preview, (page) => previewRewind(folder, moment, page)),
       el('p', { class: 'soft' }, changesAnything(preview)
-        ? 'You can undo the rewind. What it replaces is kept as long as your versions have room.'
+        ? `You can undo the rewind. ${ROOM_NOTE}`
         : 'A rewind to that time would change nothing.'),
-    ], [back(), browse, changesAnything(preview) && submit('Rewind')], start);
-  }, back()];
+    ], [back, browse, changesAnything(preview) && submit('Rewind')], start);
+  });
 
-  dialog.show(content);
-  if (givenMoment) {
-    showStep(...previewStep(givenMoment));
-  } else {
-    choose();
-  }
+  dialog.show(steps.element);
+  steps.begin(givenMoment);
   // A space has one rewind at a time. Most spaces have never had one, which is a 404.
   lastRewind(Space).then((last) => {
     if (!last.IsFinished) {

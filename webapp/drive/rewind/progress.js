@@ -1,25 +1,23 @@
 // The notice above the list that shows a running rewind, and then its result. It returns after a reload of the page.
 
 import { el } from '../../shared/dom.js';
-import { count, dayAndTime, plural, sentence } from '../../shared/format.js';
+import { dayAndTime, sentence } from '../../shared/format.js';
 import { button, iconButton } from '../../shared/forms.js';
-import { icon } from '../../shared/icons.js';
-import { poll } from '../../shared/poll.js';
+import { followRewind, lastRewind, rewindNotice, skippedLine } from '../../shared/rewind/progress.js';
 import { toast } from '../../shared/toast.js';
 import { account, titleOf } from '../account.js';
 import { currentAddress, folderHash } from '../address.js';
-import { lastRewind, nearestFolder, rewind } from '../api.js';
-import { isEncrypted, stateOf } from '../crypto/keyring.js';
+import { nearestFolder, rewind } from '../api.js';
+import { isReadable } from '../crypto/keyring.js';
 import { plainPath } from '../encrypted.js';
 
-const INTERVAL = 1_000; // ms
 const notice = document.getElementById('rewind');
 const storageKey = () => `rewind of ${account.name}`; // names the space
 let stopPolling = null;
 
-/** Starts to rewind a folder, which is given as the server knows it. */
-export async function startRewind(storedFolder, moment, isUndo = false) {
-  const status = await rewind(storedFolder, moment);
+/** Starts to rewind a folder, which is given as the server knows it. `query` is {rewind, by}. */
+export async function startRewind(storedFolder, query, isUndo = false) {
+  const status = await rewind(storedFolder, query);
   await showRewind(storedFolder.Space, status, { isUndo, startedOn: currentAddress().hash });
   setTimeout(() => notice.focus()); // after a closing dialog has returned the focus
 }
@@ -34,44 +32,35 @@ export function resumeRewind() {
 
 /** Shows a rewind until it has finished. If the page is then still at the address `startedOn`, it opens the folder. */
 export async function showRewind(Space, first, { isUndo = false, startedOn = null } = {}) {
-  const isReadable = !isEncrypted({ Space }) || stateOf(Space) === 'open';
-  const folder = { Space, Path: isReadable ? await plainPath(Space, first.NewPath) : '' };
-  const name = isReadable || first.NewPath === '' ? `“${titleOf(folder)}”` : 'an encrypted folder';
-  const bar = el('progress', { 'aria-label': 'Progress of the rewind' });
-  const steps = el('small', { 'aria-live': 'off' });
-
-  async function update(status) {
-    Object.assign(bar, { max: status.Steps, value: status.Done });
-    steps.textContent = `${count(status.Done)} of ${plural(status.Steps, 'step')} · You may close this page.`;
-    if (status.IsFinished) {
-      stopPolling();
-      if (startedOn === currentAddress().hash) {
-        location.assign(folderHash(await nearestFolder(folder)));
-      }
-      dispatchEvent(new CustomEvent('fileschange'));
-      showResult(Space, status, isUndo
-        ? 'The rewind is undone.'
-        : sentence(`${name} was rewound to ${dayAndTime(status.Moment)}`), isUndo);
-    }
-  }
-
+  const folder = { Space, Path: isReadable(Space) ? await plainPath(Space, first.NewPath) : '' };
+  const name = isReadable(Space) || first.NewPath === '' ? `“${titleOf(folder)}”` : 'an encrypted folder';
+  const [running, done] = isUndo ? ['Undoing the rewind…', 'The rewind is undone.'] : textsOf(first, name);
+  const { lines, finished, stop } = followRewind(Space, first);
   hide();
+  stopPolling = stop;
   sessionStorage.setItem(storageKey(), Space);
   if (!first.IsFinished) {
-    show([
-      el('b', {}, isUndo ? 'Undoing the rewind…' : `Rewinding ${name} to ${dayAndTime(first.Moment)}…`),
-      bar,
-      steps,
-    ]);
+    show([el('b', {}, running), ...lines, el('small', {}, 'You may close this page.')]);
   }
-  stopPolling = poll(() => lastRewind(Space).then(update), INTERVAL, () => {});
-  await update(first);
+  finished.then(async (status) => {
+    if (startedOn === currentAddress().hash) {
+      location.assign(folderHash(await nearestFolder(folder)));
+    }
+    dispatchEvent(new CustomEvent('fileschange'));
+    showResult(Space, status, done, isUndo);
+  });
 }
 
-function showResult(Space, { Path, UndoTo, Skipped }, text, isUndo) {
+/** What the notice says while a rewind runs, and afterwards. */
+const textsOf = ({ By, Moment }, name) => (By
+  ? [`Undoing changes in ${name}…`, `Changes in ${name} were undone.`]
+  : [`Rewinding ${name} to ${dayAndTime(Moment)}…`, sentence(`${name} was rewound to ${dayAndTime(Moment)}`)]);
+
+function showResult(Space, status, text, isUndo) {
+  const { Id, By, Path, UndoTo } = status;
   const undo = async ({ currentTarget }) => {
     currentTarget.disabled = true;
-    await startRewind({ Space, Path }, UndoTo, true).catch((failure) =>
+    await startRewind({ Space, Path }, { rewind: UndoTo, ...By && { by: Id } }, true).catch((failure) =>
       toast(
         `The rewind could not be undone. ${sentence(failure.message)}`,
         { stays: true },
@@ -79,11 +68,7 @@ function showResult(Space, { Path, UndoTo, Skipped }, text, isUndo) {
     );
     currentTarget.disabled = false;
   };
-  show([
-    el('b', {}, text),
-    Skipped > 0
-    && el('small', {}, `${plural(Skipped, 'step')} had to be left out, because files are locked or have changed.`),
-  ], !isUndo && button('Undo', undo, '', 'the rewind'),
+  show([el('b', {}, text), skippedLine(status)], !isUndo && button('Undo', undo, '', 'the rewind'),
     iconButton('remove', 'Close', 'the result of the rewind', () => {
       hide();
       document.getElementById('main').focus({ preventScroll: true });
@@ -91,8 +76,7 @@ function showResult(Space, { Path, UndoTo, Skipped }, text, isUndo) {
   sessionStorage.removeItem(storageKey());
 }
 
-const show = (lines, ...buttons) =>
-  notice.replaceChildren(el('div', { class: 'rewind-notice' }, icon('rewind'), el('div', {}, lines), buttons));
+const show = (lines, ...buttons) => notice.replaceChildren(rewindNotice(lines, ...buttons));
 
 function hide() {
   stopPolling?.();

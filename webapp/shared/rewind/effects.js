@@ -2,9 +2,13 @@
 
 import { isFolder } from '../shares.js';
 import { el } from '../dom.js';
-import { plural } from '../format.js';
-import { button } from '../forms.js';
+import { count, plural } from '../format.js';
+import { button, option } from '../forms.js';
 import { icon } from '../icons.js';
+
+const MAX_CHOSEN = 500; // ids that the server takes in `also`
+
+export const ROOM_NOTE = 'What it replaces is kept as long as your versions have room.';
 
 /** For each effect: its icon, and what happens to one item and to several. Those with a `warning` start open. */
 const EFFECTS = {
@@ -35,23 +39,84 @@ const EFFECTS = {
     warning: 'People with a share or link will be able to open them.',
   },
 };
+const KEPT = {
+  picture: 'people',
+  one: 'was also changed by another person or device',
+  several: 'were also changed by another person or device',
+  warning: 'Their version stays. Tick the items that should go back all the same.',
+};
 
 /** Whether the rewind of a preview would change anything. */
-export const changesAnything = ({ Counts }) => Object.keys(Counts).some((effect) => !EFFECTS[effect].warning);
+export const changesAnything = ({ Counts }) =>
+  Object.entries(EFFECTS).some(([effect, { warning }]) => !warning && Counts[effect]);
+
+/** Returns the preview with the paths that `plain` resolves with. An entry's `StoredPath` is the one for `after`. */
+export async function withPlainPaths({ EarlierPath, Counts, Entries }, plain) {
+  const shown = (path) => path && plain(path);
+  return {
+    EarlierPath: await shown(EarlierPath),
+    Counts,
+    Entries: await Promise.all(
+      Entries.map(async (entry) => ({
+        ...entry,
+        StoredPath: entry.Path,
+        Path: await shown(entry.Path),
+        From: await shown(entry.From),
+      })),
+    ),
+  };
+}
 
 /** `loadPage` resolves with the preview for {only, after}. */
 export const effectList = (folder, preview, loadPage) =>
-  el('div', { class: 'effects' }, Object.keys(EFFECTS)
-    .filter((effect) => preview.Counts[effect]).map((effect) => section(folder, preview, effect, loadPage)));
+  el('div', { class: 'effects' }, Object.entries(EFFECTS).filter(([effect]) => preview.Counts[effect])
+    .map(([effect, texts]) => section(effect, texts, preview, loadPage, (entry) => line(entry, folder))));
 
-function section(folder, { Counts, Entries }, effect, loadPage) {
-  const { picture, one, several, warning } = EFFECTS[effect];
+/**
+ * The items that others have changed too, each with a checkbox. Calls `onChoice` with the parameter `also`, which is
+ * empty if nothing is ticked.
+ */
+export function keptList(folder, preview, loadPage, onChoice) {
+  const chosen = new Set();
+  const boxes = new Map();
+  const all = option(`Select all ${count(preview.Counts.kept)}`, { type: 'checkbox', change: choose });
+  const limit = el('p', { role: 'status' });
+
+  function draw(box, id) {
+    box.checked = all.control.checked || chosen.has(id);
+    box.disabled = all.control.checked || (chosen.size >= MAX_CHOSEN && !box.checked);
+  }
+
+  function choose() {
+    boxes.forEach(draw);
+    limit.textContent = chosen.size >= MAX_CHOSEN ? `You can tick ${MAX_CHOSEN} items, or all of them.` : '';
+    onChoice(all.control.checked ? 'all' : [...chosen].join());
+  }
+
+  function keptLine(entry) {
+    const change = ({ target }) => {
+      chosen[target.checked ? 'add' : 'delete'](entry.Id);
+      choose();
+    };
+    const label = option(shownPath(entry.Path, folder), { type: 'checkbox', change });
+    boxes.set(entry.Id, label.control);
+    draw(label.control, entry.Id);
+    return el('li', {}, label);
+  }
+
+  const details = section('kept', KEPT, preview, loadPage, keptLine);
+  details.querySelector('ul').before(preview.Counts.kept > 1 ? all : '');
+  details.append(limit);
+  return el('div', { class: 'effects' }, details);
+}
+
+function section(effect, { picture, one, several, warning = null }, { Counts, Entries }, loadPage, lineOf) {
   const total = Counts[effect];
   const list = el('ul', { tabindex: 0, 'aria-label': `Items that ${several}` });
   let after = null;
   const append = (entries) => {
     after = entries.at(-1)?.StoredPath;
-    list.append(...entries.map((entry) => line(entry, folder)));
+    list.append(...entries.map(lineOf));
     more.hidden = !after || list.childElementCount >= total;
   };
   const more = button('Show more', async () => {
@@ -68,11 +133,11 @@ function section(folder, { Counts, Entries }, effect, loadPage) {
     warning && el('p', {}, warning), list, more);
 }
 
-function line(entry, folder) {
-  const shown = (path) =>
-    (path.startsWith(folder.Path) && path !== folder.Path
-      ? path.slice(folder.Path.length)
-      : path).replace(/\/$/, '').replaceAll('/', ' › ');
-  return el('li', {}, icon(isFolder(entry) ? 'folder' : 'file'),
-    el('span', {}, shown(entry.Path), entry.From && el('small', {}, `now ${shown(entry.From)}`)));
-}
+const line = (entry, folder) =>
+  el('li', {}, icon(isFolder(entry) ? 'folder' : 'file'),
+    el('span', {}, shownPath(entry.Path, folder),
+      entry.From && el('small', {}, `now ${shownPath(entry.From, folder)}`)));
+
+const shownPath = (path, folder) =>
+  (path.startsWith(folder.Path) && path !== folder.Path ? path.slice(folder.Path.length) : path)
+    .replace(/\/$/, '').replaceAll('/', ' › ');

@@ -17,11 +17,11 @@ const MINUTE = 60_000; // ms
 export async function momentChooser(loadChart, onChoose) {
   const history = await loadChart();
   if (history.Bars.length === 0) {
-    return el('p', {}, `Nothing has changed here since ${exactTime(history.Start)}, when the history begins.`);
+    return el('p', {}, 'The history has no changes that could go back.');
   }
   const days = daysOf(history);
   const title = el('h3', { 'aria-live': 'polite' });
-  const list = el('div', { class: 'choices moments' });
+  const list = el('div', { class: 'moments' });
   let wanted = null;
 
   const choice = (text, changes, standsOut) =>
@@ -29,10 +29,9 @@ export async function momentChooser(loadChart, onChoose) {
       type: 'button',
       class: 'choose',
       'aria-label': `${text}: ${describe(changes)}`,
-      click: () => onChoose(justBefore(changes, history.Start)),
-    },
-      el('span', {}, el('span', { class: 'named' }, text),
-        el('span', { class: standsOut ? 'has-deleted' : 'soft' }, describe(changes))), icon('right'));
+      click: () => onChoose(laterOf(justBefore(changes.First), history.Start)),
+    }, el('span', {}, el('b', {}, text), el('span', { class: standsOut ? 'has-deleted' : 'soft' }, describe(changes))),
+      icon('right'));
   const choices = (bursts) =>
     [
       bursts.length > 1 && choice('Before all of these', sumOf(bursts)),
@@ -73,10 +72,10 @@ function burstsOf(minutes) {
   return bursts;
 }
 
-function justBefore({ First }, start) {
-  const moment = new Date(Date.parse(First) - 1);
-  return moment > new Date(start) ? moment.toISOString() : start;
-}
+/** The last moment before a change that has the time `at`. */
+export const justBefore = (at) => new Date(Date.parse(at) - 1).toISOString();
+
+const laterOf = (moment, start) => (new Date(moment) > new Date(start) ? moment : start);
 
 function exactField(start, onChoose) {
   const local = (at) => new Date(at - new Date(at).getTimezoneOffset() * MINUTE).toISOString().replace(/\..*/, '');

@@ -2,6 +2,8 @@
 
 import * as api from '../../api.js';
 import { valuesOf } from '../../../shared/forms.js';
+import { actorName } from '../../../shared/rewind/actor.js';
+import { sourceOf, undoSinceButton } from '../../../shared/rewind/offers.js';
 import { card, el, intro, table } from '../../dom.js';
 import { loggedAt } from '../../format.js';
 
@@ -27,11 +29,20 @@ const ACTIONS = {
   tag: 'Tags changed',
   configure: 'Bucket configured',
 };
-export const actionOf = (row) => ACTIONS[row.Action] ?? row.Action;
+export const actionOf = (row) => (row.IsUndo ? 'Changes undone' : ACTIONS[row.Action] ?? row.Action);
 const COLUMNS = [
   { title: 'When', kind: 'nowrap', cell: (row) => loggedAt(row.At) },
-  { title: 'Who', cell: (row) => [row.Actor, el('p', { class: 'hint' }, row.Client.replace(/\/32$/, ''))] },
-  { title: 'Action', cell: actionOf },
+  {
+    title: 'Who',
+    cell: (row) => [
+      row.Actor,
+      el('p', { class: 'hint' }, [sourceOf(row), row.Client.replace(/\/32$/, '')].filter(Boolean).join(' · ')),
+    ],
+  },
+  {
+    title: 'Action',
+    cell: (row) => [actionOf(row), row.Undone && el('p', { class: 'hint' }, `of ${actorName(row.Undone)}`)],
+  },
   {
     title: 'File or folder',
     kind: 'words',
@@ -39,6 +50,12 @@ const COLUMNS = [
       `${row.Space ?? '(deleted space)'}/${row.Path}`,
       el('p', { class: 'hint' }, row.OldPath === null ? row.Detail : `from ${row.OldPath}`),
     ],
+  },
+  {
+    title: 'Undo',
+    spoken: true,
+    kind: 'actions',
+    cell: (row) => undoSinceButton(row, `${row.Actor}, ${row.Path}`),
   },
 ];
 

@@ -3,6 +3,7 @@
 import { browserName, confirmWipe } from '../../../shared/devices.js';
 import { button, confirmAction, doneButton, openDialog } from '../../../shared/forms.js';
 import { helpLink } from '../../../shared/help.js';
+import { offerUndo, undoButton } from '../../../shared/rewind/offers.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { ago } from '../../format.js';
@@ -39,13 +40,14 @@ export async function showClients({ Name, DisplayName }) {
   draw(first);
 }
 
-function clientRow({ Kind, Name, Address, UsedAt }, path, refresh) {
+function clientRow({ Id, Kind, Name, Address, UsedAt }, path, refresh) {
   const { label, verb, effect } = KINDS[Kind];
   const name = Kind === 'session' ? browserName(Name) : Name;
   const about = [label, Address, UsedAt ? `last used ${ago(UsedAt)}` : 'never used'].filter(Boolean).join(' · ');
-  const end = () => confirmAction(`${verb} “${name}”?`, effect, verb, () => api.remove(path).then(refresh));
-  const erase = () => confirmWipe(name, () => api.post(`${path}/wipe`).then(refresh));
+  const ended = () => refresh().then(() => Kind !== 'wipe' && offerUndo(Id, name));
+  const end = () => confirmAction(`${verb} “${name}”?`, effect, verb, () => api.remove(path).then(ended));
+  const erase = () => confirmWipe(name, () => api.post(`${path}/wipe`).then(ended));
   return el('li', {}, el('div', {}, el('bdi', {}, name), el('small', {}, about)),
-    el('div', { class: 'buttons' }, button(verb, end, '', name),
+    el('div', { class: 'buttons' }, UsedAt && undoButton(Id, name), button(verb, end, '', name),
       Kind === 'device' && UsedAt && button('Disconnect and erase', erase, '', name)));
 }

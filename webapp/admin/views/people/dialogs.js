@@ -10,7 +10,7 @@ import { quotaField, quotaOf } from '../../quota.js';
 import { showClients } from './clients.js';
 import { administratorOption, displayNameField, removeFactor, resetPassword } from './invite.js';
 import { leave } from './leave.js';
-import { lock, review, unlock } from './lock.js';
+import { lock, review, undoChanges, unlock } from './lock.js';
 import { NO_MEMBERS, membersField, saveMembers } from './members.js';
 
 export const titleOf = (account) => account.DisplayName || account.Name;
@@ -63,7 +63,7 @@ export async function edit(account, accounts, tools) {
     && el('fieldset', {}, el('legend', {}, 'After a break-in'),
       el('div', { class: 'row' },
         !disabled && (account.LockedAt ? button('Unlock…', instead(unlock)) : button('Lock…', instead(lock))),
-        button('Review', instead(review)))),
+        button('Review', instead(review)), button('Undo changes', instead(undoChanges)))),
   ], [
     !disabled && (isPerson
       ? button('Leaves…', instead(leave), 'quiet danger first', titleOf(account))

@@ -39,7 +39,7 @@ export async function leave(person, { reload, notify }) {
       ])
     ),
     linkBox,
-    el('ul', { class: 'effects' }, effects(person, facts).map((text) => el('li', {}, text))),
+    el('ul', { class: 'consequences' }, effects(person, facts).map((text) => el('li', {}, text))),
     progress,
   ], [button('Cancel', dialog.close), submit('Let them leave', 'danger')], async (values) => {
     for (const { Name } of managed.filter((group) => values[`manager:${group.Name}`])) {

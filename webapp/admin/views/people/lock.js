@@ -1,7 +1,8 @@
-// The dialogs for a break-in: lock an account, review what it has made, and unlock it.
+// The dialogs for a break-in: lock an account, review what it has made, undo its changes, and unlock it.
 
 import { button, confirmAction, doneButton, form, openDialog, submit } from '../../../shared/forms.js';
 import { reviewPanel } from '../../../shared/review.js';
+import { openUndo } from '../../../shared/rewind/undo.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { showLink } from './invite.js';
@@ -24,13 +25,21 @@ export function lock(account, tools) {
 export const review = ({ Name, DisplayName, LockedAt }, tools) =>
   openReview(`Review ${DisplayName}`, { account: Name }, tools, LockedAt);
 
-/** Shows a `reviewPanel` in a dialog. */
+export const undoChanges = ({ Name }) => openUndo({ actor: Name });
+
+/** Shows a `reviewPanel` of {account} or {credential} in a dialog, which leads on to the undo. */
 export async function openReview(title, subject, { reload }, lockedAt) {
   const panel = await reviewPanel(subject, lockedAt);
   const dialog = openDialog(title);
   dialog.closed.then(reload);
+  const undo = () => {
+    dialog.close();
+    openUndo({ actor: subject.account ?? subject.credential });
+  };
   dialog.show(el('p', {}, 'Choose a day before the break-in. The list includes the work of the accounts that were '
-    + 'created or reset since then.'), panel, doneButton(dialog));
+    + 'created or reset since then.'), panel,
+    el('p', {}, 'Next, undo what the intruder has done to files. You will see a preview first.'),
+    el('div', { class: 'buttons' }, button('Done', dialog.close), button('Undo changes', undo, 'primary')));
 }
 
 export async function unlock({ Name, DisplayName, Provider, LockedAt }, { reload }) {

@@ -1,6 +1,7 @@
 // Tokens for programs, and links for people.
 
 import { button, copyField, doneButton, field, form, openDialog, option, submit } from '../../../shared/forms.js';
+import { offerUndo, undoIcon } from '../../../shared/rewind/offers.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { card, el, intro, table } from '../../dom.js';
@@ -23,6 +24,7 @@ export const tokens = {
       ) {
         await reload();
         notify(`${row.Name} is revoked.`);
+        offerUndo(row.Id, row.Name);
       }
     };
     const review = ({ Id, Name }) => attempt(() => openReview(`Review ${Name}`, { credential: Id }, { reload }));
@@ -43,7 +45,13 @@ export const tokens = {
         title: 'Actions',
         spoken: true,
         kind: 'actions',
-        cell: (row) => [action('Review', row, review), ' ', action('Revoke', row, revoke)],
+        cell: (row) => [
+          row.UsedAt && undoIcon(row.Id, row.Name),
+          ' ',
+          action('Review', row, review),
+          ' ',
+          action('Revoke', row, revoke),
+        ],
       },
     ], all, 'There are no tokens or links. Create a token, or run apidrive admin-link for a new sign-in link.'));
     view.replaceChildren(

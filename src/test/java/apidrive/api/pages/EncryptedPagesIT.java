@@ -138,12 +138,27 @@ class EncryptedPagesIT extends PageFixture {
         mara.ok("POST", damaged + "?trash");
         browser.click("Trash");
         browser.awaitText("1 name could not be decrypted");
+        undoShowsPlainNamesOnlyWhileUnlocked();
 
         List<String> requests = browser.driver.manage().logs().get(LogType.PERFORMANCE).getAll().stream()
                 .map(LogEntry::getMessage).filter(message -> message.contains("\"Network.requestWillBeSent"))
                 .map(message -> message.replaceAll("#(files|past)/[^\"]*", "")).toList();  // fragments are not sent
         assertThat(requests).anyMatch(request -> request.contains(".e1"))
                 .noneMatch(request -> request.contains("secret-") || request.contains(PASSWORD));
+    }
+
+    private static void undoShowsPlainNamesOnlyWhileUnlocked() {
+        browser.click("My files");
+        String page = "/drive/#undo=mara&since=" + node.now();
+        act("secret-reply.bin", "Delete");
+        browser.awaitText("moved to the trash");
+        browser.driver.get(node.uri(page).toString());
+        browser.clickOn(".effects summary");
+        browser.await("a plain name", () -> browser.find(".effects").getText().contains("secret-reply.bin"));
+        browser.driver.get("about:blank");
+        browser.open(node.uri(page));
+        browser.clickOn(".effects summary");
+        browser.awaitText("(encrypted file)");
     }
 
     @Test
