@@ -95,6 +95,7 @@ record UsePictures(Page page, Stage stage) {
     void addChanges(Map<String, Callable<byte[]>> pictures) {
         pictures.put("use-collect", this::collect);
         pictures.put("use-rewind", this::rewind);
+        pictures.put("use-undo", this::undo);
     }
 
     private Page files() {
@@ -105,15 +106,16 @@ record UsePictures(Page page, Stage stage) {
         return page.open("mara", "/account/#" + view);
     }
 
-    /** Signs in as a sync app of Priya's does. */
-    private void connectDevice(String userAgent) throws IOException {
+    /** Signs in as a sync app of Priya's does, and returns that app. */
+    private TestClient connectDevice(String userAgent) throws IOException {
         TestClient app = TestClient.of(stage.demo()).with("User-Agent", userAgent);
         Document started = app.post("/index.php/login/v2").ok();
         stage.as("priya").ok("POST", "drive/account/devices", "Request",
                 started.text("login").orElseThrow().split("#connect/")[1]);
         String token = started.get("poll", Document.class).orElseThrow().text("token").orElseThrow();
-        app.basic(app.post("/index.php/login/v2/poll?token=" + token).one("appPassword"))
-                .get("/ocs/v2.php/cloud/user", "OCS-APIRequest", "true").is(200);
+        TestClient device = app.basic(app.post("/index.php/login/v2/poll?token=" + token).one("appPassword"));
+        device.get("/ocs/v2.php/cloud/user", "OCS-APIRequest", "true").is(200);
+        return device;
     }
 
     /** Shows a copy to the drive, and its check. A local folder stands in for the old server. */
@@ -144,5 +146,18 @@ record UsePictures(Page page, Stage stage) {
         jonas.post("Catalogue.pdf?move=Untitled.pdf");
         return page.open("mara", "/drive/#files/marketing/").click("Rewind").click("Enter an exact time")
                 .fill("moment", before).click("Continue").see("You can undo").dialog();
+    }
+
+    private byte[] undo() throws IOException {
+        TestClient priya = stage.as("priya").under("/api/drive/files/");
+        List<String> files = List.of("priya/Notes.txt", "priya/Travel.txt", "marketing/Slogans.txt",
+                "marketing/Schedule.txt", "marketing/Contacts.txt", "marketing/Budget.txt");
+        files.forEach(file -> priya.put(file, "The first text").is(201));
+        TestClient laptop = connectDevice("priya-desktop (Desktop Client - Windows)").under("/api/drive/files/");
+        files.forEach(file -> laptop.write(file, "Encrypted"));
+        laptop.put("marketing/Ransom.txt", "Pay").is(201);
+        stage.as("mara").under("/api/drive/files/").write("marketing/Schedule.txt", "Written anew");
+        return page.open("priya", "/account/#devices").click("Undo changes: priya-desktop").click("Before")
+                .see("Schedule.txt", "You can take").dialog();
     }
 }
