@@ -9,15 +9,14 @@ import static apidrive.testing.TestAccounts.reset;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
 import apidrive.api.s3.TestS3;
+import apidrive.api.sync.SyncedComputer;
 import apidrive.app.TestNode;
 import apidrive.testing.Slapd;
 import apidrive.testing.TestClient;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A new password ends sessions, and nothing else. Needs Debian's slapd and nextcloud-desktop-cmd. */
 class ForgottenPasswordIT {
-    private static final Path NEXTCLOUDCMD = Path.of("/usr/bin/nextcloudcmd");
     private static final int OFFERS = 5;
 
     @TempDir
@@ -34,7 +32,7 @@ class ForgottenPasswordIT {
 
     @Test
     void stops_no_device_key_link_member_or_provider(@TempDir Path ldap) throws Exception {
-        assumeTrue(Files.isExecutable(NEXTCLOUDCMD), "nextcloudcmd is missing: see .ci/run");
+        SyncedComputer.assumeInstalled();
         try (Slapd slapd = new Slapd(ldap); TestNode node = TestNode.start(); TestS3 s3 = TestS3.on(node, "maria")) {
             TestClient stranger = TestClient.of(node);
             TestClient founder = appoint(administrator(node), "founder");
@@ -55,8 +53,8 @@ class ForgottenPasswordIT {
             List<String> links = people.stream().map(person -> createLink(person, "sales/offer0")).toList();
             List<TestClient> devices = people.stream().map(person -> stranger.basic(appPassword(person))).toList();
             String bucket = s3.newBucket();
-            String laptop = appPassword(colleague);
-            Path folder = sync(node, laptop).resolve("sales (group)");
+            SyncedComputer laptop = new SyncedComputer(node, home, "colleague", appPassword(colleague));
+            Path folder = laptop.sync().resolve("sales (group)");
             assertThat(folder.toFile().list()).hasSize(OFFERS);
 
             reset(founder, "maria").put(FILES + "sales/question", "from the manager").is(201);
@@ -64,7 +62,7 @@ class ForgottenPasswordIT {
 
             List.of(founder, manager).forEach(session -> session.get("/api/drive/account").is(401));
             Files.writeString(folder.resolve("answer"), "from the laptop");
-            sync(node, laptop);
+            laptop.sync();
             assertThat(folder.toFile().list()).hasSize(OFFERS + 2).contains("question");
             assertThat(colleague.read(FILES + "sales/answer")).isEqualTo("from the laptop");
             assertThat(links).map(stranger::read).containsOnly("text");
@@ -77,22 +75,5 @@ class ForgottenPasswordIT {
 
     private static TestClient signInByLdap(TestClient browser) {
         return browser.session(browser.json("POST", "/api/drive/session", "Name", "lena", "Password", Slapd.PASSWORD));
-    }
-
-    /** Syncs the colleague's laptop once, and returns its folder. */
-    private Path sync(TestNode node, String appPassword) throws IOException, InterruptedException {
-        Path folder = Files.createDirectories(home.resolve("synced"));
-        Path log = home.resolve("log");
-        ProcessBuilder command = new ProcessBuilder(NEXTCLOUDCMD.toString(), "--non-interactive", "-u", "colleague",
-                "-p", appPassword, folder.toString(), node.uri("").toString());
-        command.environment().clear();
-        command.environment().put("HOME", home.toString());
-        Process process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        try {
-            assertThat(process.waitFor()).as(Files.readString(log)).isZero();
-        } finally {
-            process.destroyForcibly();
-        }
-        return folder;
     }
 }
