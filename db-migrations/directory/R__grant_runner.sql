@@ -73,6 +73,8 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.dtfc_tombstone, directory.dtfc
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.multipart_upload, directory.part, directory.lock,
       directory.dead_properties, directory.bucket_setting TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.notification TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.alert, directory.alert_file, directory.alert_reader TO "${runner}";
+GRANT SELECT, INSERT, DELETE ON directory.alert_queue TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON directory.favourite, directory.thumbnail TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.store, directory.storage_policy, directory.piece_set,

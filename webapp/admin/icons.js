@@ -9,7 +9,6 @@ const PATHS = {
   diagnostics: 'M4.5 4.5v15h15M8 15l3.5-4.5 3 2.5L19 7',
   overview: 'M4.5 4.5h6v6h-6zM13.5 4.5h6v6h-6zM4.5 13.5h6v6h-6zM13.5 13.5h6v6h-6z',
   settings: 'M4 8h9M17 8h3M4 16h3M11 16h9M13 8a2 2 0 1 0 4 0 2 2 0 1 0-4 0M7 16a2 2 0 1 0 4 0 2 2 0 1 0-4 0',
-  warn: 'M12 4.5 3 19.5h18zM12 10.5v4M12 17v.01',
 };
 
 export const icon = (name) => (PATHS[name]

@@ -1,10 +1,11 @@
-// The button in the top bar that counts new shares, collected files and stopped links, and its dialog.
+// The button in the top bar that counts alerts, new shares, collected files and stopped links, and its dialog.
 
+import { alertHash, alertTitle } from '../shared/alerts.js';
 import { el } from '../shared/dom.js';
-import { date, plural } from '../shared/format.js';
-import { openDialog } from '../shared/forms.js';
+import { date, plural, sentence } from '../shared/format.js';
+import { iconButton, openDialog } from '../shared/forms.js';
 import { drive, send } from '../shared/http.js';
-import { icon } from '../shared/icons.js';
+import { icon, iconTile } from '../shared/icons.js';
 import { row } from '../shared/parts.js';
 import { isFolder, nameOf, tileOf } from '../shared/shares.js';
 import { isOwn } from './account.js';
@@ -25,15 +26,16 @@ async function load() {
   const found = !document.hidden && await send('GET', drive('account/news')).catch(() => null);
   if (found) {
     news = found;
-    const count = news.Shares.length + news.Arrivals.length + news.StoppedLinks.length;
+    const count = news.Alerts.length + news.Shares.length + news.Arrivals.length + news.StoppedLinks.length;
     bell.replaceChildren(icon('bell'), el('span', {}, count));
     bell.ariaLabel = `News: ${count}`;
+    bell.classList.toggle('alarming', news.Alerts.length > 0);
     bell.hidden = count === 0;
   }
 }
 
 async function openNews() {
-  const { Shares, Arrivals, StoppedLinks, Until } = news;
+  const { Alerts, Shares, Arrivals, StoppedLinks, Until } = news;
   const dialog = openDialog('News');
   const items = [
     ...Shares.map((share) => ({
@@ -52,6 +54,7 @@ async function openNews() {
   ].sort((one, other) => new Date(other.At).getTime() - new Date(one.At).getTime());
   dialog.show(
     el('ul', { class: 'rows shares', click: ({ target }) => target.closest('a') && dialog.close() },
+      Alerts.map((alert) => alertRow(alert, dialog)),
       items.map((item) =>
         row({ tile: tileOf(item), name: nameOf(item), href: item.href, about: `${item.about} · ${date(item.At)}` })
       )),
@@ -59,6 +62,19 @@ async function openNews() {
   await send('POST', drive('account/news/seen'), { Until }).catch(() => {}); // then they appear again
   await dialog.closed;
   await load();
+}
+
+function alertRow(alert, dialog) {
+  const about = el('span', { role: 'status' }, `See and undo its changes · ${date(alert.At)}`);
+  const dismiss = () =>
+    send('DELETE', drive(`account/alerts/${alert.Id}`)).then(
+      () => (item.parentElement.children.length > 1 ? item.remove() : dialog.close()),
+      (failure) => about.replaceChildren(sentence(failure.message)),
+    );
+  const item = row({ tile: iconTile('warn'), name: alertTitle(alert), href: alertHash(alert), about },
+    iconButton('remove', 'Dismiss', alertTitle(alert), dismiss));
+  item.classList.add('alarming');
+  return item;
 }
 
 const aboutArrival = ({ Files, Senders }) =>

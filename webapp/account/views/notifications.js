@@ -1,9 +1,11 @@
-// Which e-mails the person wants.
+// Which e-mails the person wants, and which devices and keys raise alerts.
 
 import { el } from '../../shared/dom.js';
+import { date } from '../../shared/format.js';
 import { form, option, submit } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
 import { head } from '../../shared/parts.js';
+import { CREDENTIALS } from './revocation.js';
 
 const CHOICE = drive('account/notifications');
 
@@ -12,12 +14,13 @@ export const notifications = {
   title: 'Notifications',
   icon: 'bell',
   async build() {
-    const choice = await send('GET', CHOICE);
+    const [choice, credentials] = await Promise.all([send('GET', CHOICE), send('GET', CREDENTIALS)]);
     const saved = el('p', { role: 'status', class: 'soft' });
     const checkbox = (name, label) =>
       option(label, { type: 'checkbox', name, checked: choice[name], change: () => saved.replaceChildren() });
     return [
-      head('Notifications', 'A bell on the Files page shows new shares, and the files that your links collect.'),
+      head('Notifications',
+        'A bell on the Files page shows alerts, new shares, and the files that your links collect.'),
       el('section', { class: 'card stack' }, el('h2', {}, 'E-mail'), el('p', { class: 'soft' }, delivery(choice)),
         form([
           el('fieldset', {}, el('legend', {}, 'Send me an e-mail when'),
@@ -28,15 +31,41 @@ export const notifications = {
           await send('PUT', CHOICE, { MailsShares: 'MailsShares' in values, MailsFiles: 'MailsFiles' in values });
           saved.textContent = 'Saved.';
         })),
+      credentials.length > 0 && alerts(credentials, new Set(choice.Muted)),
     ];
   },
 };
+
+/** @param {Set<string>} muted */
+function alerts(credentials, muted) {
+  const saved = el('p', { role: 'status', class: 'soft' });
+  const checkbox = ({ Id, Name, CreatedAt }) =>
+    option(el('bdi', {}, Name), {
+      type: 'checkbox',
+      name: Id,
+      checked: !muted.has(Id),
+      change: () => saved.replaceChildren(),
+    }, `Created ${date(CreatedAt)}`);
+  return el('section', { class: 'card stack alerts' }, el('h2', {}, 'Alerts'),
+    el('p', { class: 'soft' }, 'When a device or key overwrites or deletes more than 50 files in ten minutes, you, '
+      + 'the managers and the administrators get an alert. Turn it off for a program that does so every day.'),
+    form([el('fieldset', {}, el('legend', {}, 'Raise alerts for'), credentials.map(checkbox))], [
+      submit('Save alerts', ''),
+      saved,
+    ], async (values) => {
+      for (const { Id } of credentials.filter((one) => one.Id in values === muted.has(one.Id))) {
+        await send(Id in values ? 'DELETE' : 'PUT', `${CHOICE}/muted/${Id}`);
+        muted[Id in values ? 'delete' : 'add'](Id);
+      }
+      saved.textContent = 'Saved.';
+    }));
+}
 
 function delivery({ HasMailServer, Email }) {
   if (!HasMailServer) {
     return 'This drive sends no e-mail at present, because it has no mail server.';
   }
   return Email
-    ? `E-mails go to ${Email}. Each sums up what is new, and you get at most six a day.`
+    ? `E-mails go to ${Email}. Each sums up what is new, and you get at most six a day, apart from alerts.`
     : 'You get no e-mail at present, because your account has no address. Add one under Security.';
 }

@@ -14,7 +14,7 @@ import { activityCard, serversCard, spacesCard } from './overview/cards.js';
 import { masterKeyCard } from './overview/master-key.js';
 import { objectStoreLine } from './overview/object-store.js';
 import { checksCard, problemItem, problemsOf, unchecked } from './overview/problems.js';
-import { tasksOf } from './overview/tasks.js';
+import { alertTask, tasksOf } from './overview/tasks.js';
 
 const OFTEN = 2_000; // ms
 const SELDOM = 10_000;
@@ -30,6 +30,7 @@ const SOURCES = {
   servers: { interval: OFTEN, read: async () => (await fetchServers()).servers },
   storage: { interval: OFTEN, read: () => api.get('storage') },
   spaces: { interval: OFTEN, read: () => api.get('spaces') },
+  alerts: { interval: SELDOM, read: () => api.get('alerts') },
   setup: { interval: SELDOM, read: async () => (await api.get('node')).Warnings },
   owners: { interval: SELDOM, read: () => api.get('network/unreachable-owners') },
   masterKey: { interval: SELDOM, read: () => api.get('master-key') },
@@ -68,6 +69,7 @@ export const overview = {
       const checks = (known.health?.Checks ?? [])
         .filter(({ Name }) => Name !== 'directory' || !isStorageServer(known.directory)); // the first lines say that
       const problems = [
+        ...(known.alerts ?? []).map((alert) => alertTask(alert, tools)),
         ...(failure ? [unchecked(failure, tools)] : problemsOf(checks, known, tools)),
         ...tasksOf(known, tools),
       ];

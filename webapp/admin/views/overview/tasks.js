@@ -1,7 +1,8 @@
 // What an administrator should do although the drive may be healthy, in the form of problems.js.
 
+import { alertHash, alertTitle } from '../../../shared/alerts.js';
 import * as api from '../../api.js';
-import { bytes, count, plural } from '../../format.js';
+import { ago, bytes, count, plural } from '../../format.js';
 import { edit } from '../people/dialogs.js';
 
 const NEARLY_FULL = 0.9;
@@ -18,6 +19,17 @@ export const tasksOf = ({ setup = [], owners = [], spaces = [] }, tools) => [
 const isNearlyFull = (used, limit) => limit > 0 && used >= NEARLY_FULL * limit;
 
 const fullness = (used, limit) => (used >= limit ? 'full' : 'nearly full');
+
+/** An alert comes before all other problems, because the damage may be going on. */
+export const alertTask = (alert, tools) => ({
+  key: `alert ${alert.Id}`,
+  title: alertTitle(alert),
+  text: `It began ${ago(alert.Since)}. Nothing was blocked.`,
+  actions: [
+    ['Stop and undo', `../drive/${alertHash(alert)}`],
+    ['Dismiss', () => api.remove(`alerts/${alert.Id}`).then(tools.reload)],
+  ],
+});
 
 const setupMistake = ({ Kind, Title, Text }) => ({
   key: `setup ${Kind}`,

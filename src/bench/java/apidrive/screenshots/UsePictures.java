@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 
 import apidrive.common.wire.Document;
 import apidrive.testing.TestClient;
+import org.awaitility.Awaitility;
 
 /** The pictures of the Files page, the account page and the terminal. */
 record UsePictures(Page page, Stage stage) {
@@ -93,6 +94,7 @@ record UsePictures(Page page, Stage stage) {
     }
 
     void addChanges(Map<String, Callable<byte[]>> pictures) {
+        pictures.put("use-alert", this::alert);
         pictures.put("use-collect", this::collect);
         pictures.put("use-rewind", this::rewind);
         pictures.put("use-undo", this::undo);
@@ -116,6 +118,20 @@ record UsePictures(Page page, Stage stage) {
         TestClient device = app.basic(app.post("/index.php/login/v2/poll?token=" + token).one("appPassword"));
         device.get("/ocs/v2.php/cloud/user", "OCS-APIRequest", "true").is(200);
         return device;
+    }
+
+    private byte[] alert() throws IOException {
+        TestClient jonas = stage.as("jonas");
+        TestClient script = TestClient.of(stage.demo()).basic(jonas.ok("POST", "drive/account/credentials", "Kind",
+                "app-password", "Name", "Photo script").text("Secret").orElseThrow());
+        for (int number = 0; number <= 50; number++) {
+            jonas.write("/api/drive/files/jonas/Scans/" + number + ".txt", "The first text");
+            script.write("/api/drive/files/jonas/Scans/" + number + ".txt", "Damaged");
+        }
+        Awaitility.await().until(() -> !jonas.get("drive/account/news").all("Alerts.Id").isEmpty());
+        // Later pictures show the overview.
+        stage.as("mara").ok("DELETE", "admin/alerts/" + jonas.get("drive/account/news").one("Alerts.Id"));
+        return page.open("jonas", "/drive/").click("News").see("Photo script").dialog();
     }
 
     /** Shows a copy to the drive, and its check. A local folder stands in for the old server. */

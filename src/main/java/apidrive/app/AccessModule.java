@@ -22,6 +22,7 @@ import apidrive.api.accounts.SignInResource;
 import apidrive.api.accounts.UnfinishedUploadResource;
 import apidrive.api.admin.drive.AccountAdminResource;
 import apidrive.api.admin.drive.AccountClientResource;
+import apidrive.api.admin.drive.AlertResource;
 import apidrive.api.admin.drive.DepartureResource;
 import apidrive.api.admin.drive.LdapResource;
 import apidrive.api.admin.drive.MailResource;
@@ -41,6 +42,7 @@ import apidrive.directory.base.secret.JwtSigner;
 import apidrive.directory.base.secret.MasterKey;
 import apidrive.directory.base.secret.PasswordThrottle;
 import apidrive.directory.features.access.AcceptedBuckets;
+import apidrive.directory.features.news.Alerts;
 import apidrive.directory.features.news.Notifications;
 import apidrive.directory.features.policy.DirectoryPolicy;
 import apidrive.directory.features.policy.Policies;
@@ -225,7 +227,9 @@ final class AccessModule implements AutoCloseable {
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, new ShareUpdates(directory, database),
                         new LinkOwners(database), new Recipients(database), policies(), config.publicUrl(), clock),
-                new NewsResource(authenticator, new Notifications(database), accounts, mailer.isPresent()),
+                new NewsResource(authenticator, new Notifications(database), new Alerts(database), accounts,
+                        mailer.isPresent()),
+                new AlertResource(new Alerts(database)),
                 new SearchResource(authenticator, search, new Recipients(database)),
                 new ActorResource(authenticator, new Actors(database, clock)),
                 new RecentResource(authenticator, new RecentFiles(database)),

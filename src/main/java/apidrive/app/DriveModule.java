@@ -39,6 +39,7 @@ import apidrive.directory.features.access.AcceptedBuckets;
 import apidrive.directory.features.access.BucketAccess;
 import apidrive.directory.features.access.BucketGuests;
 import apidrive.directory.features.access.BucketNames;
+import apidrive.directory.features.news.AlertJob;
 import apidrive.directory.features.news.NewsMailJob;
 import apidrive.directory.features.owner.StagedObjects;
 import apidrive.directory.features.share.EndedSharesJob;
@@ -199,6 +200,7 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.add(lock.guard(new EndedSharesJob(lock.database())));
         jobs.add(lock.guard(new LdapJob(lock.database(), context.directory().masterKey())));
+        jobs.add(lock.guard(new AlertJob(lock.database())));
         access.mailer().ifPresent(mailer ->
                 jobs.add(new NewsMailJob(database, context.directory().connection()::isUp, mailer,
                         config.publicUrl())));

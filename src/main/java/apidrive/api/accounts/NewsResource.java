@@ -6,6 +6,9 @@ import java.util.UUID;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.identity.Account;
+import apidrive.directory.base.identity.Audit;
+import apidrive.directory.features.news.Alert;
+import apidrive.directory.features.news.Alerts;
 import apidrive.directory.features.news.News;
 import apidrive.directory.features.news.Notifications;
 import apidrive.directory.people.account.Accounts;
@@ -13,10 +16,12 @@ import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
@@ -26,13 +31,15 @@ import jakarta.ws.rs.core.Context;
 public final class NewsResource {
     private final Authenticator authenticator;
     private final Notifications notifications;
+    private final Alerts alerts;
     private final Accounts accounts;
     private final boolean hasMailServer;
 
-    public NewsResource(Authenticator authenticator, Notifications notifications, Accounts accounts,
+    public NewsResource(Authenticator authenticator, Notifications notifications, Alerts alerts, Accounts accounts,
             boolean hasMailServer) {
         this.authenticator = authenticator;
         this.notifications = notifications;
+        this.alerts = alerts;
         this.accounts = accounts;
         this.hasMailServer = hasMailServer;
     }
@@ -40,8 +47,10 @@ public final class NewsResource {
     @GET
     @Path("news")
     public Document news(@Context HttpServletRequest request) {
-        Notifications.Unseen unseen = notifications.unseen(person(request));
+        UUID person = person(request);
+        Notifications.Unseen unseen = notifications.unseen(person);
         return new Document().with("Until", unseen.until().toString())
+                .with("Alerts", alerts.of(person).stream().map(NewsResource::describeAlert).toList())
                 .with("Shares", unseen.news().shares().stream()
                         .map(share -> ShareDocuments.share(share, Optional.empty())).toList())
                 .with("Arrivals", unseen.news().arrivals().stream().map(NewsResource::describe).toList())
@@ -63,7 +72,8 @@ public final class NewsResource {
         Notifications.Choice choice = notifications.choice(person);
         return new Document().with("MailsShares", choice.mailsShares()).with("MailsFiles", choice.mailsFiles())
                 .with("Email", accounts.findById(person).flatMap(Account::email).orElse(null))
-                .with("HasMailServer", hasMailServer);
+                .with("HasMailServer", hasMailServer)
+                .with("Muted", alerts.muted(person).stream().map(UUID::toString).toList());
     }
 
     /** Changes the members that the body has. */
@@ -76,6 +86,36 @@ public final class NewsResource {
         Notifications.Choice old = notifications.choice(person);
         notifications.choose(person, new Notifications.Choice(fields.flag("MailsShares").orElse(old.mailsShares()),
                 fields.flag("MailsFiles").orElse(old.mailsFiles())));
+    }
+
+    @DELETE
+    @Path("alerts/{id}")
+    public void dismiss(@PathParam("id") String id, @Context HttpServletRequest request) {
+        alerts.dismiss(Fields.id(id), actor(request));
+    }
+
+    @PUT
+    @Path("notifications/muted/{id}")
+    public void mute(@PathParam("id") String id, @Context HttpServletRequest request) {
+        alerts.setMuted(Fields.id(id), true, actor(request));
+    }
+
+    @DELETE
+    @Path("notifications/muted/{id}")
+    public void unmute(@PathParam("id") String id, @Context HttpServletRequest request) {
+        alerts.setMuted(Fields.id(id), false, actor(request));
+    }
+
+    /** Returns an alert as the news and the overview show it. */
+    public static Document describeAlert(Alert alert) {
+        return new Document().with("Id", alert.id().toString()).with("Actor", alert.actor().toString())
+                .with("Kind", alert.kind()).with("Name", alert.name().orElse(null))
+                .with("Owner", alert.owner().orElse(null)).with("Since", alert.since().toString())
+                .with("At", alert.at());
+    }
+
+    private Audit.Actor actor(HttpServletRequest request) {
+        return authenticator.actor(authenticator.requireSession(request), request);
     }
 
     private UUID person(HttpServletRequest request) {

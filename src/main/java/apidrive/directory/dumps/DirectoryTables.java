@@ -17,7 +17,7 @@ final class DirectoryTables {
     private static final Set<String> SHORT_LIVED = Set.of("copy_report", "weak_pin", "full_node",
             "heartbeat", "session", "sign_in_failure", "lock",
             "join_token", "unknown_pin", "deletion_pause", "dump_status", "revived_pin",
-            "thumbnail", "moved_entry", "backup_status", "file_restore");
+            "thumbnail", "moved_entry", "backup_status", "file_restore", "alert_queue", "alert_file");
     /** Tables that belong to the database, whichever dump is loaded into it. */
     private static final Set<String> UNTOUCHED = Set.of("flyway_schema_history", "job_lock", "running_time",
             "data_fingerprint", "guarded_clock");

@@ -64,7 +64,7 @@ public final class RouteTable {
         /api/admin/{policy,clock/confirm}           jax-rs    admin    admin     none    no-store directory
         /api/admin/{oidc/*,ldap/*,providers/*}      jax-rs    admin    admin     none    no-store directory
         /api/admin/{second-factor/*,mail/*}         jax-rs    admin    admin     none    no-store directory
-        /api/admin/strangers/*                      jax-rs    admin    admin     none    no-store directory
+        /api/admin/{strangers/*,alerts/*}           jax-rs    admin    admin     none    no-store directory
         /api/admin/backup/*                         jax-rs    admin    admin     none    no-store directory backup
         /api/admin/backup-plan/*                    jax-rs    admin    admin     none    no-store directory
         /api/admin/restore-points/*                 jax-rs    admin    admin     none    no-store directory

@@ -138,6 +138,8 @@ class RightsTableTest {
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
             account | GET shares/rules, GET shares/links, PATCH shares/{id}
             session | GET account/news, POST account/news/seen, GET account/notifications, PUT account/notifications
+            session | PUT account/notifications/muted/{id}, DELETE account/notifications/muted/{id}
+            session | DELETE account/alerts/{id}
             session | GET account/accepted-buckets, POST account/accepted-buckets
             session | DELETE account/accepted-buckets/{name}
             account | GET account/spaces/{name}, GET account/uploads, DELETE account/uploads/{id}

@@ -17,15 +17,18 @@ public record News(List<Share> shares, List<Arrival> arrivals, List<Stop> stops)
     /** The condition that a row of {@code change} is a file from the link {@code share}; it has an index. */
     static final String FROM_LINK = """
             actor = 'link ' || share.id AND actor LIKE 'link %' AND action = 'write' AND change.space = share.space""";
-    /** The rows of {@code link_stop}, each with a {@code reader}: a manager, or an administrator if there is none. */
-    static final String STOPS_WITH_READERS = """
-            directory.link_stop JOIN directory.space USING (space) JOIN directory.account AS team USING (account),
+    /** Each {@code reader} for the account {@code team}: the person, or a group's managers, or the administrators. */
+    static final String READERS_OF_TEAM = """
             unnest(CASE WHEN NOT team.is_group THEN ARRAY[team.account] ELSE COALESCE(
                 (SELECT array_agg(member) FROM directory.membership JOIN directory.account ON account = member
                   WHERE group_id = team.account AND role = 'manager' AND NOT is_disabled),
                 ARRAY(SELECT account FROM directory.account WHERE is_administrator)) END) AS reader""";
+    /** The rows of {@code link_stop}, each with a {@code reader}. */
+    static final String STOPS_WITH_READERS = """
+            directory.link_stop JOIN directory.space USING (space) JOIN directory.account AS team USING (account),
+            """ + READERS_OF_TEAM;
+    static final int MAX_ITEMS = 20;
 
-    private static final int MAX_ITEMS = 20;
     private static final int MAX_SENDERS = 5;
     private static final int MAX_COUNTED = 10_000;  // files of one link; each load of the Files page counts them
     private static final String SHARES = Share.SELECT + """

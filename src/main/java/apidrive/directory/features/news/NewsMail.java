@@ -43,6 +43,27 @@ final class NewsMail {
         return new Mail(to, subject(news), paragraphs);
     }
 
+    static Mail ofAlerts(List<Alert> alerts, String to, URI url) {
+        List<String> paragraphs = new ArrayList<>();
+        for (Alert alert : alerts.subList(0, Math.min(alerts.size(), News.MAX_ITEMS))) {
+            paragraphs.add(actor(alert) + " has overwritten or deleted more than " + AlertJob.MAX_FILES
+                    + " files in ten minutes. Nothing was blocked. See what it did, and undo it here:");
+            paragraphs.add(url + "/drive/#undo=" + alert.actor() + "&since=" + alert.since() + "&disconnect=1");
+        }
+        paragraphs.add("If that was intended, do nothing. The owner of a device or key can turn its alerts off here:");
+        paragraphs.add(url + "/account/#notifications");
+        return new Mail(to, "Many files were overwritten or deleted in API Drive", paragraphs);
+    }
+
+    private static String actor(Alert alert) {
+        String name = alert.name().map(NewsMail::quoted).orElse("");
+        return switch (alert.kind()) {
+            case "device", "key" -> "The " + alert.kind() + " " + name;
+            case "link" -> name.isEmpty() ? "A link" : "The link " + name;
+            default -> "A browser or program";
+        } + alert.owner().map(owner -> " of " + quoted(owner)).orElse("");
+    }
+
     private static String subject(News news) {
         if (!news.stops().isEmpty()) {
             return "Links have stopped in API Drive";

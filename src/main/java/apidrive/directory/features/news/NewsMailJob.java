@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -21,7 +22,8 @@ import apidrive.common.sql.Sql;
 /**
  * Sends each person one e-mail about all news since the last: at most one in 15 minutes, and six in 24 hours, whatever
  * others do. Each node with a mail server runs it; the person's row decides which of them sends. An e-mail that the
- * mail server refuses is not repeated; the Files page still shows its news.
+ * mail server refuses is not repeated; the Files page still shows its news. Alerts have an e-mail of their own,
+ * which does not wait, and which neither the limits nor the person's choice can hold back.
  */
 public final class NewsMailJob implements Job {
     /** News wait this long, so that an upload of several files or a corrected share makes one e-mail. */
@@ -63,6 +65,13 @@ public final class NewsMailJob implements Job {
             UPDATE directory.notification SET mailed_until = GREATEST(mailed_until, ?),
                    sent_at = CASE WHEN ? THEN (?::timestamptz || sent_at)[1:%d] ELSE sent_at END
              WHERE account = ?""".formatted(MAX_PER_DAY);
+    private static final String DUE_ALERTS = """
+            SELECT DISTINCT account, email FROM directory.alert_reader JOIN directory.account USING (account)
+             WHERE NOT is_mailed AND email IS NOT NULL AND NOT is_disabled LIMIT\s""" + BATCH;
+    private static final String CLAIM_ALERTS = """
+            WITH claimed AS (UPDATE directory.alert_reader SET is_mailed = true WHERE account = ? AND NOT is_mailed
+                             RETURNING alert AS id)
+            %s JOIN claimed USING (id) ORDER BY at DESC""".formatted(Alert.SELECT);
 
     private record Reader(String email, Instant toldUntil, Notifications.Choice choice) {
     }
@@ -88,7 +97,7 @@ public final class NewsMailJob implements Job {
 
     @Override
     public String description() {
-        return "Sends e-mails about new shares, and about files that have arrived through links";
+        return "Sends e-mails about alerts, new shares, and files that have arrived through links";
     }
 
     @Override
@@ -96,22 +105,32 @@ public final class NewsMailJob implements Job {
         if (waiting.get() > 0 || !isDirectoryUp.getAsBoolean()) {
             return BUSY;
         }
+        List<Map.Entry<UUID, String>> alerted =
+                database.rows(DUE_ALERTS, row -> Map.entry(Sql.uuid(row), row.getString(2)));
+        alerted.forEach(person -> offer(connection -> claimAlerts(connection, person.getKey(), person.getValue())));
         List<UUID> due = database.rows(DUE, Sql::uuid, now.minus(MAX_AGE), now.minus(DELAY), now);
-        for (UUID person : due) {
-            if (mailer.offer(() -> write(person, now))) {
-                waiting.incrementAndGet();
-            }
+        due.forEach(person -> offer(connection -> claim(connection, person, now)));
+        return due.size() == BATCH || alerted.size() == BATCH ? BUSY : IDLE;
+    }
+
+    private void offer(Database.Work<Optional<Mail>> claim) {
+        if (mailer.offer(() -> write(claim))) {
+            waiting.incrementAndGet();
         }
-        return due.size() == BATCH ? BUSY : IDLE;
     }
 
     /** Runs on the mailer's thread, which then sends the e-mail without a connection to the database. */
-    private Optional<Mail> write(UUID person, Instant now) {
+    private Optional<Mail> write(Database.Work<Optional<Mail>> claim) {
         try {
-            return database.inTransactionByIndex(connection -> claim(connection, person, now));
+            return database.inTransactionByIndex(claim);
         } finally {
             waiting.decrementAndGet();
         }
+    }
+
+    private Optional<Mail> claimAlerts(Connection connection, UUID person, String email) throws SQLException {
+        List<Alert> alerts = Sql.rows(connection, CLAIM_ALERTS, Alert::of, person);
+        return alerts.isEmpty() ? Optional.empty() : Optional.of(NewsMail.ofAlerts(alerts, email, url));
     }
 
     private Optional<Mail> claim(Connection connection, UUID person, Instant now) throws SQLException {

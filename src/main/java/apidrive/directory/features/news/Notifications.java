@@ -13,7 +13,7 @@ import apidrive.common.sql.Sql;
 
 /** The news that a person has not seen yet, and the person's choice of e-mails. Thread-safe. */
 public final class Notifications {
-    private static final Duration MAX_AGE = Duration.ofDays(14);
+    static final Duration MAX_AGE = Duration.ofDays(14);
     private static final String SEEN = """
             SELECT GREATEST((SELECT seen_until FROM directory.notification WHERE account = ?), now() - ?::interval),
                    now()""";

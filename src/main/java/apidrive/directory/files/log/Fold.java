@@ -63,10 +63,12 @@ public final class Fold {
             RETURNING entry""";
     private static final String PUT_BACK =
             "INSERT INTO directory.changed_entry (space, entry) SELECT DISTINCT ?, unnest(?::bigint[])";
+    /** Also queues the rows for the job that raises alerts. */
     private static final String SET_POSITIONS = """
+            WITH last AS (INSERT INTO directory.alert_queue (space, size, head)
+                          SELECT ?, ?, COALESCE(max(position), 0) FROM directory.change WHERE space = ? RETURNING head)
             UPDATE directory.change SET position = head + step, files = counted
-              FROM (SELECT COALESCE(max(position), 0) AS head FROM directory.change WHERE space = ?) AS last,
-                   unnest(?::bigint[], ?::bigint[]) WITH ORDINALITY AS given (id, counted, step),
+              FROM last, unnest(?::bigint[], ?::bigint[]) WITH ORDINALITY AS given (id, counted, step),
                    LATERAL (SELECT ctid AS address FROM directory.change
                              WHERE space = ? AND (position, number) >= (0, id)
                              ORDER BY position, number LIMIT 1) AS found
@@ -183,7 +185,8 @@ public final class Fold {
         }
         NameIndex.update(connection, space, entries);
         if (!rows.isEmpty()) {
-            Sql.run(connection, SET_POSITIONS, space, Sql.array(connection, "bigint", rows, Row::number),
+            Sql.run(connection, SET_POSITIONS, space, rows.size(), space,
+                    Sql.array(connection, "bigint", rows, Row::number),
                     Sql.array(connection, "bigint", rows, row -> row.files(totals.get())), space);
         }
         return taken.size() < batch && waiting.size() < batch;

@@ -31,7 +31,7 @@ public record Actor(UUID id, Kind kind, Optional<String> name, Optional<UUID> ow
             (actor_id IN (change.account, change.credential, change.rewind) OR change.actor = 'link ' || actor_id
              OR change.account IS NULL AND change.credential IS NULL AND change.actor = person) IS TRUE""";
     /** The columns that {@link #of} reads, for the columns {@code actor_id} and {@code logged_account} before it. */
-    static final String DESCRIBE = """
+    public static final String DESCRIBE = """
             LATERAL (SELECT known.*, account.name AS owner_name FROM (
                 SELECT 'person', name, account FROM directory.account WHERE account = actor_id
                  UNION ALL
