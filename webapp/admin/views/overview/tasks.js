@@ -1,6 +1,7 @@
 // What an administrator should do although the drive may be healthy, in the form of problems.js.
 
-import { alertHash, alertTitle } from '../../../shared/alerts.js';
+import { alertTitle } from '../../../shared/alerts.js';
+import { openUndo } from '../../../shared/rewind/undo.js';
 import * as api from '../../api.js';
 import { ago, bytes, count, plural } from '../../format.js';
 import { edit } from '../people/dialogs.js';
@@ -26,7 +27,7 @@ export const alertTask = (alert, tools) => ({
   title: alertTitle(alert),
   text: `It began ${ago(alert.Since)}. Nothing was blocked.`,
   actions: [
-    ['Stop and undo', `../drive/${alertHash(alert)}`],
+    ['Stop and undo', () => openUndo({ actor: alert.Actor, since: alert.Since, disconnect: true })],
     ['Dismiss', () => api.remove(`alerts/${alert.Id}`).then(tools.reload)],
   ],
 });

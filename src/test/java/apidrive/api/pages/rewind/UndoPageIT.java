@@ -322,6 +322,23 @@ class UndoPageIT {
     }
 
     @Test
+    void an_operator_disconnects_and_undoes_from_the_alert_on_the_overview() {
+        Damage damage = Damage.of("xena");
+        List<String> files = IntStream.range(0, 51).mapToObj(number -> FILES + "xena/" + number).toList();
+        files.forEach(file -> damage.owner().write(file, GOOD));
+        files.forEach(file -> damage.laptop().write(file, BAD));
+        browser.await("the alert", () -> admin.read("/api/admin/alerts").contains(damage.laptopId()));
+        openAsOperator("overview");
+
+        browser.click(By.xpath("//li[contains(., 'of xena')]//button[. = 'Stop and undo']"));
+        browser.click("Disconnect and undo");
+
+        browser.awaitText("The changes are undone");
+        assertThat(damage.isConnected()).isFalse();
+        assertThat(files).allMatch(file -> admin.read(file).equals(GOOD));
+    }
+
+    @Test
     void each_space_shows_its_own_progress_skipped_steps_and_error() throws IOException {
         Damage damage = Damage.of("walt");
         AtomicBoolean refuses = new AtomicBoolean(true);

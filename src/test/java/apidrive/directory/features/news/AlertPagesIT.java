@@ -47,7 +47,6 @@ class AlertPagesIT {
             browser.driver.get(node.uri("/admin/#overview").toString());
             browser.awaitText(TITLE);
             browser.assertFitsAndIsAccessible("alert-overview");
-            assertThat(browser.find("[data-key='Stop and undo']").getDomAttribute("href")).endsWith("/drive/" + undo);
             browser.click("Dismiss");
             browser.await("no alert", () -> !browser.text().contains(TITLE));
 
