@@ -40,6 +40,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.space, directory.space_key, di
       "${runner}";
 GRANT SELECT, INSERT, DELETE ON directory.change, directory.deleted_key, directory.moved_entry TO "${runner}";
 GRANT UPDATE (position, files) ON directory.change TO "${runner}";
+GRANT SELECT, INSERT, DELETE ON directory.file_read TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.changed_entry, directory.total TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.place TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.search_name, directory.text_space, directory.text_queue,
