@@ -26,6 +26,8 @@ CREATE UNIQUE INDEX file_read_once ON directory.file_read
 CREATE INDEX file_read_by_account ON directory.file_read (account, read_at, number) WHERE account IS NOT NULL;
 CREATE INDEX file_read_by_credential ON directory.file_read (credential, read_at, number) WHERE credential IS NOT NULL;
 CREATE INDEX file_read_by_link ON directory.file_read (link, read_at, number) WHERE link IS NOT NULL;
+-- Lists the credentials with which an account has read, also those that have ended.
+CREATE INDEX file_read_credentials ON directory.file_read (account, credential) WHERE credential IS NOT NULL;
 
 COMMENT ON TABLE directory.file_read IS
     'One row per private file, reader, address and hour in which it was read; kept for policy.read_log_days';

@@ -49,6 +49,11 @@ class Retention(typing.NamedTuple):
 
 
 IS_NOT_LAST_CHANGE = "position < (SELECT max(position) FROM directory.change AS own WHERE own.space = change.space)"
+# A read waits until the earlier ones of its file are gone, because an index admits only one in each hour.
+IS_NEXT_READ = """NOT EXISTS (
+    SELECT FROM directory.file_read AS aged
+     WHERE aged.entry = file_read.entry AND aged.number < file_read.number
+       AND aged.read_at < now() - interval '89 days')"""
 IS_CURRENT_LOG = f"media_type = '{LOG_TYPE}' AND entry NOT IN (SELECT entry FROM directory.trash)"
 RUNNING_TIME = "(SELECT seconds FROM directory.running_time)"
 RETENTIONS = {
@@ -59,6 +64,7 @@ RETENTIONS = {
         "trash": Retention("directory.trash", 30, ["deleted_at", "ends_at"]),
         "places": Retention("directory.place", 30, ["until", "since"]),
         "changes": Retention("directory.change", 365, ["at"], IS_NOT_LAST_CHANGE),
+        "reads": Retention("directory.file_read", 90, ["read_at"], IS_NEXT_READ),
         "audit": Retention("directory.audit", 366, ["at"], "actor <> 'first start'"),
         "shares": Retention("directory.right", 30, ["ends_at"]),
         "sessions": Retention("directory.session", 1, ["used_at", "ends_at"], "kind = 'browser'"),

@@ -7,8 +7,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import apidrive.api.admin.drive.ChangeLogResource;
+import apidrive.api.accounts.ReadResource;
 import apidrive.api.admin.drive.FileAdminResource;
+import apidrive.api.admin.drive.LogResource;
 import apidrive.api.admin.drive.SearchIndexResource;
 import apidrive.api.dav.DavMethods;
 import apidrive.api.dav.DavProtocol;
@@ -61,6 +62,8 @@ import apidrive.directory.files.log.Activity;
 import apidrive.directory.files.log.AdministratorReads;
 import apidrive.directory.files.log.ChangeFeed;
 import apidrive.directory.files.log.FoldJob;
+import apidrive.directory.files.log.ReadLog;
+import apidrive.directory.files.log.ReadSearch;
 import apidrive.directory.files.rewind.RewindJob;
 import apidrive.directory.files.rewind.Rewinds;
 import apidrive.directory.files.trash.Trash;
@@ -113,6 +116,7 @@ final class DriveModule implements AutoCloseable {
     private final Directory directory;
     private final Listing listing;
     private final InlineUsageJob inline;
+    private final ReadLog reads;
     private final Drives drives;
     private final ObjectResponder responder;
     private final List<Handler> handlers;
@@ -147,10 +151,12 @@ final class DriveModule implements AutoCloseable {
         this.inline = new InlineUsageJob(database, context.directory().connection()::isUp, disk, capacity,
                 config.chunks().slots() * Chunk.MAX_BYTES);
         context.health().add(Topic.SMALL_FILES, inline::check);
+        this.reads = new ReadLog(database, context.clock(), () -> access.policies().current().readLogDays() > 0,
+                () -> disk.room() > 0);
         Services services = new Services(directory, listing, new Trash(directory, database), chunks,
                 objects.writer(), objects.pinner(), objects.reader(), pieces.reader(), pieces.direct(),
                 new StagedObjects(directory, database), objects.owners().limits(), objects.owners().accessChecks(),
-                new AdministratorReads(database, context.clock()), new Activity(database),
+                new AdministratorReads(database, context.clock()), reads, new Activity(database),
                 new Rewinds(directory, database), inline);
         this.drives = new Drives(services, traffic.rateLimit());
 
@@ -206,6 +212,7 @@ final class DriveModule implements AutoCloseable {
                         config.publicUrl())));
         jobs.add(disk);
         jobs.add(inline);
+        jobs.add(reads);
         jobs.addAll(hifadhi.jobs());
         this.receivers =
                 new Receivers(config.clouds().allowsPrivate(), context.directory().masterKey(), context.clock());
@@ -225,6 +232,16 @@ final class DriveModule implements AutoCloseable {
         return inline;
     }
 
+    ReadLog reads() {
+        return reads;
+    }
+
+    ReadResource readResource() {
+        Database database = context.directoryDatabase();
+        return new ReadResource(access.authenticator(), new ReadSearch(database, reads),
+                access.shares(directory, database));
+    }
+
     List<Handler> handlers() {
         return handlers;
     }
@@ -239,7 +256,7 @@ final class DriveModule implements AutoCloseable {
     List<Object> adminResources(Audit audit) {
         Database database = context.directoryDatabase();
         return Stream.concat(Stream.of(new FileAdminResource(database, directory, listing, audit),
-                new ChangeLogResource(database), new HifadhiResource(database),
+                new LogResource(database, new ReadSearch(database, reads)), new HifadhiResource(database),
                 new SearchIndexResource(new TextIndex(database)), new SosResource(blobs, audit)),
                 dtfc.adminResources(audit)).toList();
     }

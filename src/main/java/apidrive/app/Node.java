@@ -199,6 +199,7 @@ public final class Node implements AutoCloseable {
             stopped = true;
             admin.close();
             backup.close();
+            drive.reads().close();
             dumps.dumpBeforeStop();
             context.directory().group().handOver();
             network.close();
@@ -319,6 +320,7 @@ public final class Node implements AutoCloseable {
         all.addAll(signOn.resources(access.authenticator()));
         all.addAll(backup.resources(jobs));
         all.add(drive.webhookResource());
+        all.add(drive.readResource());
         all.addAll(owners.resources(drive.directory()));
         all.addAll(objects.resources());
         all.addAll(stores.resources());

@@ -2,6 +2,7 @@ package apidrive.api.files;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Function;
 
 import apidrive.common.sql.Page;
@@ -10,6 +11,8 @@ import apidrive.common.wire.Document;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.files.listing.Entry;
 import apidrive.directory.files.log.LoggedChange;
+import apidrive.directory.files.log.ReadSearch;
+import apidrive.directory.files.log.Slice;
 import apidrive.directory.files.rewind.LogActors;
 import apidrive.directory.files.space.Spaces;
 import apidrive.directory.files.trash.Trash;
@@ -77,6 +80,20 @@ public final class FileDocuments {
                 .with("Files", change.files()).with("IsUndo", change.ids().undone().isPresent())
                 .with("Undone", actors.undone(change).map(ActorResource::describe).orElse(null))
                 .with("Undoable", actors.undoable(change).stream().map(ActorResource::describe).toList());
+    }
+
+    /** A page of the log of reads. */
+    public static Document reads(Slice<ReadSearch.Read> page) {
+        return new Document().with("Entries", page.items().stream().map(FileDocuments::read).toList())
+                .with("Next", page.next().orElse(null));
+    }
+
+    private static Document read(ReadSearch.Read read) {
+        return new Document().with("At", read.at()).with("Space", read.space().orElse(null)).with("Path", read.path())
+                .with("FileId", Long.toString(read.file())).with("Actor", read.actor())
+                .with("CredentialId", read.credential().map(UUID::toString).orElse(null))
+                .with("Credential", read.credentialName().orElse(null))
+                .with("LinkId", read.link().map(UUID::toString).orElse(null)).with("Client", read.client());
     }
 
     /** The quota of a space and what it uses, in bytes. */

@@ -45,7 +45,7 @@ public final class RouteTable {
         /api/drive/account/*                        jax-rs    own      light     read    any-case no-store directory
         /api/drive/{search,recent,favourites}       jax-rs    own      heavy     read    any-case no-store directory
         /api/drive/actors/*                         jax-rs    own      heavy     read    any-case no-store directory
-        /api/drive/{shares/*,people}                jax-rs    own      light     read    any-case no-store directory
+        /api/drive/{shares/*,reads/*,people}        jax-rs    own      light     read    any-case no-store directory
         /api/drive/{storage/*,encryption/*}         jax-rs    own      light     read    any-case no-store directory
         /api/drive/{webhooks/*,groups/*,review/*}   jax-rs    own      light     read    any-case no-store directory
         /api/drive/favourites/*                     jax-rs    own      light     read    any-case no-store directory
@@ -77,6 +77,7 @@ public final class RouteTable {
         /api/admin/directory/switch                 jax-rs    admin    admin     none    no-store directory
         /api/admin/{history,events,clients,limits}  jax-rs    admin    admin     none    no-store
         /api/admin/{tokens/*,links,audit}           jax-rs    admin    admin     none    no-store directory
+        /api/admin/{reads,reads.csv}                jax-rs    admin    admin     none    no-store directory
         /api/admin/{changes,changes.csv,search}     jax-rs    admin    admin     none    no-store directory
 
         /{admin/*,shared/*,style.css}               page      all      admin     read

@@ -73,7 +73,7 @@ class ActivityTest {
                 "ways/zip/a", "ways/get");
     }
 
-    /** S3 needs no log of reads as long as this holds. */
+    /** S3 needs no log of administrators' reads as long as this holds. */
     @Test
     void the_access_key_of_an_administrator_reads_no_other_space() {
         write("sealed/file");

@@ -137,6 +137,8 @@ class RightsTableTest {
             write   | PATCH files/{space}/{path}
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
             account | GET shares/rules, GET shares/links, PATCH shares/{id}
+            account | GET reads/links/{id}
+            session | GET reads/credentials, GET reads/credentials/{id}
             session | GET account/news, POST account/news/seen, GET account/notifications, PUT account/notifications
             session | PUT account/notifications/muted/{id}, DELETE account/notifications/muted/{id}
             session | DELETE account/alerts/{id}

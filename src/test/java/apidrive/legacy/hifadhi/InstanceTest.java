@@ -52,6 +52,16 @@ class InstanceTest {
     }
 
     @Test
+    void a_download_is_in_the_log_of_reads() {
+        instance.store("secret", "filename=logged", "mode=private");
+
+        assertThat(instance.get("download/" + instance.presign("Kalahari@logged", 60))).isEqualTo("200 secret");
+
+        TestInstance.eventually(() -> assertThat(instance.node().database()
+                .texts("SELECT space FROM apidrive_view.reads WHERE path LIKE '%logged'")).containsExactly("hifadhi"));
+    }
+
+    @Test
     void keeps_unusual_names_and_refuses_paths() {
         assertThat(instance.store("", "filename=ä 1+1;@%&.txt")).isEqualTo("200 Kalahari@ä 1+1;@%&.txt");
         assertThat(instance.get("stream/Kalahari@%C3%A4%201+1;@%25&.txt")).isEqualTo("200 ");

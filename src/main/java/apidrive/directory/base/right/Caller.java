@@ -124,6 +124,12 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         return otherSubjects.stream().anyMatch(subject -> subject.startsWith(Subjects.LINK));
     }
 
+    /** The id of the link whose page the caller uses. It follows the word {@code link} in the caller's name. */
+    public Optional<UUID> link() {
+        return isLink() && !isSignedIn() && name.startsWith(Subjects.LINK)
+                ? Optional.of(UUID.fromString(name.substring(Subjects.LINK.length()))) : Optional.empty();
+    }
+
     /** Returns the caller with the session that was just opened for it. */
     public Caller withSession(UUID id) {
         return new Caller(name, client, isAdministrator, account, secret, otherSubjects, lockTokens, credential, limit,

@@ -18,6 +18,7 @@ import apidrive.directory.files.change.FileWrite;
 import apidrive.directory.files.change.FolderRows;
 import apidrive.directory.files.log.EntryPath;
 import apidrive.directory.files.log.Event;
+import apidrive.directory.files.log.ReadTable;
 import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.lookup.VisibleHistory;
@@ -30,6 +31,7 @@ import apidrive.directory.files.version.VersionDraft;
 /**
  * One move from a private space to another, in one transaction that changes only rows. Ids, properties, shares and
  * the versions that the mover may see go along. The source stays in the trash of its space with all its versions.
+ * The log of reads gets each file, as after a copy, because other people decide about the new space.
  *
  * @param to          the new path; a folder if {@code from} is one
  * @param isOverwrite whether a file at the new path gets a new version; otherwise the move throws FILE_EXISTS
@@ -62,6 +64,7 @@ public record CrossSpaceMove(FilePath from, FilePath to, Precondition condition,
         source.leaveInTrash(moved);
         source.log(Event.of(Action.TRASH, moved.entryPath()).withDetail(Event.OTHER_SPACE));
         target.log(arrival.withDetail(Event.OTHER_SPACE));
+        ReadTable.addTree(source.connection(), moved.entryPath(), source.caller(), source.now());
         TimeLimit.runDeferredTriggers(target.connection());  // default retention can take minutes
     }
 

@@ -23,20 +23,25 @@ import apidrive.common.wire.Document;
  * @param links              what is demanded of links
  * @param searchesContents   whether the words in files are indexed, except in spaces that opt out
  * @param maxFiles           the most files, folders and earlier versions in one space
+ * @param readLogDays        how long the log of reads keeps a row, up to 100,000 days; 0 turns the log off
  */
 public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<String> olderProtocols,
         boolean isRegistrationOpen, Optional<Long> defaultQuota, boolean mayPeopleAddStores,
-        boolean allowsPublicBuckets, int maxRetentionDays, LinkRules links, boolean searchesContents, long maxFiles) {
+        boolean allowsPublicBuckets, int maxRetentionDays, LinkRules links, boolean searchesContents, long maxFiles,
+        int readLogDays) {
     private static final int DEFAULT_RETENTION_DAYS = 365;
+    private static final int DEFAULT_READ_LOG_DAYS = 90;
     private static final long DEFAULT_MAX_FILES = 100_000_000;  // what one PostgreSQL server is designed for
     private static final int MAX_DAYS = 100_000;  // far beyond any law, and within the years that clients can read
 
     /** The policy of a new drive. */
     public static final DrivePolicy OPEN = new DrivePolicy(false, PublicAccess.WRITE, ProtocolName.OLDER_SYSTEMS,
-            false, Optional.empty(), false, true, DEFAULT_RETENTION_DAYS, LinkRules.NONE, false, DEFAULT_MAX_FILES);
+            false, Optional.empty(), false, true, DEFAULT_RETENTION_DAYS, LinkRules.NONE, false, DEFAULT_MAX_FILES,
+            DEFAULT_READ_LOG_DAYS);
     /** What a node assumes until it has learned the policy of the drive that it joins. */
     public static final DrivePolicy PRIVATE = new DrivePolicy(true, PublicAccess.NONE, List.of(), false,
-            Optional.empty(), false, false, DEFAULT_RETENTION_DAYS, LinkRules.NONE, false, DEFAULT_MAX_FILES);
+            Optional.empty(), false, false, DEFAULT_RETENTION_DAYS, LinkRules.NONE, false, DEFAULT_MAX_FILES,
+            DEFAULT_READ_LOG_DAYS);
 
     public static final String PUBLIC_ACCESS = "PublicAccess";
     public static final String OLDER_PROTOCOLS = "OlderProtocols";
@@ -49,6 +54,7 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
     public static final String MAX_LINK_DAYS = "MaxLinkDays";
     public static final String SEARCH_IN_CONTENTS = "SearchInContents";
     public static final String MAX_FILES = "MaxFiles";
+    public static final String READ_LOG_DAYS = "ReadLogDays";
     private static final String IS_CLAIMED = "IsClaimed";
 
     public DrivePolicy {
@@ -75,7 +81,8 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 .with(OLDER_PROTOCOLS, olderProtocols).with(REGISTRATION, isRegistrationOpen)
                 .with(DEFAULT_QUOTA, defaultQuota.orElse(null)).with(PEOPLE_ADD_STORES, mayPeopleAddStores)
                 .with(PUBLIC_BUCKETS, allowsPublicBuckets).with(MAX_RETENTION_DAYS, maxRetentionDays)
-                .with(SEARCH_IN_CONTENTS, searchesContents).with(MAX_FILES, maxFiles));
+                .with(SEARCH_IN_CONTENTS, searchesContents).with(MAX_FILES, maxFiles)
+                .with(READ_LOG_DAYS, readLogDays));
     }
 
     /** Returns this policy with the members of {@link #toDocument} that {@code changes} has. Throws MALFORMED. */
@@ -91,7 +98,9 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 new LinkRules(flag(changes, LINKS_NEED_PASSWORD).orElse(links.needsPassword()),
                         has(changes, MAX_LINK_DAYS) ? days(changes, MAX_LINK_DAYS) : links.maxDays()),
                 flag(changes, SEARCH_IN_CONTENTS).orElse(searchesContents),
-                changes.get(MAX_FILES).map(value -> positive(MAX_FILES, value, Long.MAX_VALUE)).orElse(maxFiles));
+                changes.get(MAX_FILES).map(value -> number(MAX_FILES, value, 1, Long.MAX_VALUE)).orElse(maxFiles),
+                changes.get(READ_LOG_DAYS).map(value -> (int) number(READ_LOG_DAYS, value, 0, MAX_DAYS))
+                        .orElse(readLogDays));
     }
 
     /** Returns this policy without the public access, protocols and registration that {@code other} denies. */
@@ -100,7 +109,7 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 publicAccess.includes(other.publicAccess) ? other.publicAccess : publicAccess,
                 olderProtocols.stream().filter(other.olderProtocols::contains).toList(),
                 isRegistrationOpen && other.isRegistrationOpen, defaultQuota, mayPeopleAddStores,
-                allowsPublicBuckets, maxRetentionDays, links, searchesContents, maxFiles);
+                allowsPublicBuckets, maxRetentionDays, links, searchesContents, maxFiles, readLogDays);
     }
 
     /** Whether the document has this member, even if its value is null. */
@@ -128,13 +137,13 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
     }
 
     private static Optional<Integer> days(Document changes, String member) {
-        return changes.get(member).map(value -> (int) positive(member, value, MAX_DAYS));
+        return changes.get(member).map(value -> (int) number(member, value, 1, MAX_DAYS));
     }
 
-    private static long positive(String member, Object value, long max) {
-        long number = value instanceof Long || value instanceof Integer ? ((Number) value).longValue() : 0;
-        if (number < 1 || number > max) {
-            throw MALFORMED.because(member + " must be a whole number from 1 to " + max);
+    private static long number(String member, Object value, long min, long max) {
+        long number = value instanceof Long || value instanceof Integer ? ((Number) value).longValue() : -1;
+        if (number < min || number > max) {
+            throw MALFORMED.because(member + " must be a whole number from " + min + " to " + max);
         }
         return number;
     }

@@ -19,13 +19,15 @@ final class PolicyRows {
             SELECT EXISTS (SELECT FROM directory.account WHERE NOT is_group) AS is_claimed, public_access,
                    older_protocols, is_registration_open, default_quota, may_people_add_stores, allows_public_buckets,
                    max_retention_days, links_need_password, max_link_days, search_in_contents, max_files,
+                   read_log_days,
                    ARRAY(SELECT node FROM directory.policy_setting ORDER BY member, node) AS nodes,
                    ARRAY(SELECT override::text FROM directory.policy_setting ORDER BY member, node) AS overrides
               FROM directory.policy""";
     private static final String UPDATE = """
             UPDATE directory.policy SET public_access = ?, older_protocols = ?, is_registration_open = ?,
                    default_quota = ?, may_people_add_stores = ?, allows_public_buckets = ?, max_retention_days = ?,
-                   links_need_password = ?, max_link_days = ?::integer, search_in_contents = ?, max_files = ?""";
+                   links_need_password = ?, max_link_days = ?::integer, search_in_contents = ?, max_files = ?,
+                   read_log_days = ?""";
     private static final String ADD_SETTING = """
             INSERT INTO directory.policy_setting (node, member, override) VALUES (?, ?, ?::jsonb)
                 ON CONFLICT DO NOTHING""";
@@ -55,7 +57,7 @@ final class PolicyRows {
                 connection.createArrayOf("text", chosen.olderProtocols().toArray()), chosen.isRegistrationOpen(),
                 chosen.defaultQuota().orElse(null), chosen.mayPeopleAddStores(), chosen.allowsPublicBuckets(),
                 chosen.maxRetentionDays(), chosen.links().needsPassword(), chosen.links().maxDays().orElse(null),
-                chosen.searchesContents(), chosen.maxFiles());
+                chosen.searchesContents(), chosen.maxFiles(), chosen.readLogDays());
     }
 
     /** Records a setting, unless its node has recorded one for the same member. */
@@ -80,6 +82,6 @@ final class PolicyRows {
                 Optional.ofNullable(row.getObject("default_quota", Long.class)),
                 row.getBoolean("may_people_add_stores"), row.getBoolean("allows_public_buckets"),
                 row.getInt("max_retention_days"), LinkRules.of(row), row.getBoolean("search_in_contents"),
-                row.getLong("max_files")), settings);
+                row.getLong("max_files"), row.getInt("read_log_days")), settings);
     }
 }

@@ -191,6 +191,18 @@ public final class Shares {
         });
     }
 
+    /** Returns a share that the caller has made and may still make, or manages. Throws NOT_FOUND for all others. */
+    public Share requireOwn(Caller caller, UUID id) {
+        return database.inTransactionByIndex(connection -> {
+            Optional<Share> share = Sql.first(connection, BY_ID, Share::of, id);
+            if (share.isEmpty() || !mayShare(connection, owner(connection, share.get().path()), caller)
+                    || !(caller.isAdministrator() || ShareAccess.read(connection, caller).mayChange(share.get()))) {
+                throw NOT_FOUND.because("you have no share " + id);
+            }
+            return share.get();
+        });
+    }
+
     /** Deletes a share. Throws NOT_FOUND if it does not exist, or if the caller may not share in its space. */
     public void delete(UUID id, Caller caller) {
         boolean hasMoved = database.inTransactionByIndex(connection -> {

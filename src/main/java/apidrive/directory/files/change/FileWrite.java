@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
 import apidrive.common.name.FileName;
+import apidrive.directory.base.path.EntryId;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Right;
 import apidrive.directory.files.log.EntryPath;
@@ -71,7 +72,7 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
     /** Writes a new file at a path that is free, with the folders that are missing. Checks no rights. */
     public WrittenVersion create(LockedPath target) throws SQLException {
         EntryPath file = change.createEntries(target);
-        FileVersion version = draft.version(1, change.now());
+        FileVersion version = draft.version(new EntryId(file.space(), file.entry().orElseThrow()), 1, change.now());
         change.write(new PendingRows(file.space()).insert(row(file.path(), file.entry().orElseThrow(), version)));
         change.addUsed(version.object().size());
         return new WrittenVersion(version, true, file);
@@ -113,7 +114,7 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
         boolean isRewrite = isRetiring && draft.repeats(old);
         FileVersion version = StrangerRule.nextVersion(change, target, draft)
                 .withDefaults(new FileStat(Optional.empty(), old.stat().isExecutable()))
-                .version(old.number() + (isRewrite ? 0 : 1), change.now());
+                .version(old.file(), old.number() + (isRewrite ? 0 : 1), change.now());
         VersionRows.NewVersion row = row(target.path(), file, version);
         if (isRewrite) {
             change.write(new PendingRows(space).rewrite(row, old.content()));

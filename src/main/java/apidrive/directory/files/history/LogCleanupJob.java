@@ -8,10 +8,11 @@ import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
 import apidrive.directory.base.connection.GuardedClock;
 import apidrive.directory.files.log.ChangeTable;
+import apidrive.directory.files.log.ReadTable;
 
 /**
- * Deletes expired rows of the log of changes, and expired {@link Places}. One step deletes one batch of each, because
- * a statement for a whole backlog could exceed its time limit at every attempt.
+ * Deletes expired rows of the logs of changes and reads, and expired {@link Places}. One step deletes one batch of
+ * each, because a statement for a whole backlog could exceed its time limit at every attempt.
  */
 public final class LogCleanupJob implements Job {
     static final int BATCH = 1_000;  // rows in a transaction
@@ -36,15 +37,16 @@ public final class LogCleanupJob implements Job {
 
     @Override
     public String description() {
-        return "Deletes the log of changes after a year, and the earlier names of files when their history ends";
+        return "Deletes old rows of the logs of changes and reads, and the earlier names of files after their history";
     }
 
     @Override
     public Duration step(Instant now) {
         Instant guarded = database.autocommit(connection -> GuardedClock.read(connection, now));
         int changes = database.inTransactionByIndex(connection -> ChangeTable.deleteOld(connection, guarded, BATCH));
+        int reads = database.inTransactionByIndex(connection -> ReadTable.deleteOld(connection, guarded, BATCH));
         boolean hasMorePlaces = deletePlaces(guarded);
-        return changes == BATCH || hasMorePlaces ? PAUSE : INTERVAL;
+        return changes == BATCH || reads == BATCH || hasMorePlaces ? PAUSE : INTERVAL;
     }
 
     /** Deletes a batch in the current page of spaces. Returns false when the last page is done. */

@@ -30,6 +30,7 @@ import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.directory.base.path.EntryId;
 import apidrive.directory.files.version.FileStat;
 import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.files.version.ObjectLock;
@@ -48,7 +49,7 @@ public final class FileRows {
             version.version AS file_version, root, size, sha1, sha256, sha512, media_type, metadata::text,
             mtime, executable, lock_mode, retain_until, legal_hold,
             version.stored_at AS file_stored_at, content, aes_key, deflated, md5, headers::text, multipart_tag,
-            inline""";
+            version.space AS file_space, version.entry AS file_entry, inline""";
 
     /** The {@link #COLUMNS} for lists: no inline bytes, no metadata, and no header but Content-Encoding. */
     public static final String LISTED_COLUMNS = COLUMNS.replace("metadata::text", "'{}' AS metadata")
@@ -143,7 +144,8 @@ public final class FileRows {
         Optional<PrivateContent> encrypted = privateContent(row);
         FileStat stat = new FileStat(Optional.ofNullable(row.getBigDecimal("mtime")).map(FileStat::ofSeconds),
                 Optional.of(row.getBoolean("executable")));
-        return new FileVersion(row.getInt("file_version"), row.getObject("content", UUID.class), object, encrypted,
+        return new FileVersion(new EntryId(row.getInt("file_space"), row.getLong("file_entry")),
+                row.getInt("file_version"), row.getObject("content", UUID.class), object, encrypted,
                 metadata(row.getString("metadata")), stat, Instants.instant(row, "file_stored_at"),
                 ObjectLock.of(row));
     }

@@ -7,11 +7,13 @@ import java.util.UUID;
 
 import apidrive.common.sql.PageLimit;
 import apidrive.common.tree.StoredObject;
+import apidrive.directory.base.path.EntryId;
 import apidrive.object.read.InlineBytes;
 
 /**
  * A version of a file.
  *
+ * @param file      the file that has this version
  * @param number    1 for the first version of the file
  * @param content   the id of its content, which copies of the file share
  * @param object    its bytes and media type
@@ -20,8 +22,9 @@ import apidrive.object.read.InlineBytes;
  * @param storedAt  when a node wrote the version; conditional requests use this time
  * @param lock      as it was read; the result of a write lacks the default retention, which the commit adds
  */
-public record FileVersion(int number, UUID content, StoredObject object, Optional<PrivateContent> encrypted,
-        Map<String, String> metadata, FileStat stat, Instant storedAt, ObjectLock lock) {
+public record FileVersion(EntryId file, int number, UUID content, StoredObject object,
+        Optional<PrivateContent> encrypted, Map<String, String> metadata, FileStat stat, Instant storedAt,
+        ObjectLock lock) {
     /** The client's time of modification; without one, the time of storing. */
     public Instant modifiedAt() {
         return stat.modifiedAt().orElse(storedAt);

@@ -8,6 +8,7 @@ import java.util.UUID;
 
 import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
+import apidrive.directory.base.path.EntryId;
 import apidrive.object.read.InlineBytes;
 
 /**
@@ -83,7 +84,7 @@ public record VersionDraft(UUID content, StoredObject object, Optional<PrivateCo
                         OF_FILE_SYSTEM.contains(item.getKey()) || metadata.entrySet().contains(item));
     }
 
-    public FileVersion version(int number, Instant now) {
-        return new FileVersion(number, content, object, encrypted, metadata, stat, now, lock);
+    public FileVersion version(EntryId file, int number, Instant now) {
+        return new FileVersion(file, number, content, object, encrypted, metadata, stat, now, lock);
     }
 }
