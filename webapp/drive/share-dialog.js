@@ -8,6 +8,7 @@ import { drive, send } from '../shared/http.js';
 import { faceTile, iconTile } from '../shared/icons.js';
 import { row } from '../shared/parts.js';
 import { qrCode } from '../shared/qr.js';
+import { visitsButton } from '../shared/reads.js';
 import { undoLinkButton } from '../shared/rewind/offers.js';
 import { actionsOf, allShares, badgeOf, isActive, isBucket, nameOf, subjectOf, termsOf } from '../shared/shares.js';
 import { peopleField } from './people-field.js';
@@ -115,6 +116,7 @@ async function showExisting(box, target, rules) {
       share.Url && isActive(share) && iconButton('qr', 'QR code', name, () =>
         openDialog(`Link to “${name}”`)
           .show(linkField('Link', share.Url, 'primary'), linkCode(share.Url))),
+      share.Kind === 'link' && share.MayChange && share.Rights.includes('read') && visitsButton(share.Id, name),
       share.MayTakeOver && takeOverButton([share], name, reload),
       share.MayChange && iconButton('pen', 'Edit', fullName(share), () => openEditDialog(share, rules, reload)),
       undoLinkButton(share, name),

@@ -19,6 +19,9 @@ export function browserName(agent) {
   return [find(BROWSERS), find(SYSTEMS)].filter(Boolean).join(' on ') || agent || 'Unknown program';
 }
 
+/** The name of a device or key in the log of reads, which has the User-Agent for a browser. */
+export const readerName = (name) => (name?.startsWith('Mozilla/') ? browserName(name) : name || 'Unknown program');
+
 /** Asks before `wipe` disconnects the device with this name, and has its app erase the files. */
 export const confirmWipe = (name, wipe) =>
   confirmAction(`Disconnect and erase “${name}”?`,

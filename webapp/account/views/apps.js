@@ -7,6 +7,7 @@ import { helpLink } from '../../shared/help.js';
 import { send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
+import { readsButton } from '../../shared/reads.js';
 import { undoButton } from '../../shared/rewind/offers.js';
 import { date, sentence, until } from '../../shared/format.js';
 import { acceptedBuckets } from './accepted-buckets.js';
@@ -80,7 +81,8 @@ function credentialRow({ Id, Kind, Name, CreatedAt, UsedAt, EndsAt, IsFolderMiss
   const remove = () =>
     confirmRevocation({ Id, Name }, 'Delete',
       'Programs that use it can no longer open your files. You cannot undo this.', reload);
-  return row({ tile: iconTile('key'), name: Name, about }, UsedAt && undoButton(Id, Name),
+  return row({ tile: iconTile('key'), name: Name, about }, UsedAt && readsButton(Id, Name),
+    UsedAt && undoButton(Id, Name),
     iconButton('delete', 'Delete', Name, remove));
 }
 

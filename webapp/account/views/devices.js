@@ -9,6 +9,7 @@ import { iconTile } from '../../shared/icons.js';
 import { head, row } from '../../shared/parts.js';
 import { poll } from '../../shared/poll.js';
 import { qrCode } from '../../shared/qr.js';
+import { readersButton, readsButton } from '../../shared/reads.js';
 import { offerUndo, undoIcon } from '../../shared/rewind/offers.js';
 import { date, sentence, timeOfDay } from '../../shared/format.js';
 import { CREDENTIALS, confirmRevocation } from './revocation.js';
@@ -32,6 +33,11 @@ export const devices = {
             el('p', {}, 'Disconnect a device that you have lost, or do not recognize.'))),
         el('ul', { class: 'rows' }, all.map((one) => deviceRow(one, reload)))),
       instructions(() => showCode(session.Account, reload)),
+      el('section', { class: 'part' },
+        el('div', { class: 'head' },
+          el('div', {}, el('h2', {}, 'Downloads'),
+            el('p', {}, 'The files that your devices, keys and browsers have read, also after you disconnect them.')),
+          readersButton())),
     ];
   },
 };
@@ -50,7 +56,8 @@ function deviceRow(device, reload) {
       () =>
         send('POST', drive(`account/devices/${device.Id}/wipe`)).then(reload).then(() => offerUndo(device.Id, Name)));
   return row({ tile: iconTile(/^(Android|iOS) /.test(Name) ? 'phone' : 'screen'), name: el('bdi', {}, Name), about },
-    UsedAt && undoIcon(device.Id, Name), button('Disconnect', disconnect, '', Name),
+    UsedAt && readsButton(device.Id, Name), UsedAt && undoIcon(device.Id, Name),
+    button('Disconnect', disconnect, '', Name),
     UsedAt && button('Disconnect and erase', erase, '', Name));
 }
 

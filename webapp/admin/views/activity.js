@@ -2,6 +2,7 @@
 
 import { administration } from './activity/administration.js';
 import { files } from './activity/files.js';
+import { reads } from './activity/reads.js';
 
 export const activity = {
   title: 'Activity',
@@ -9,6 +10,7 @@ export const activity = {
   icon: 'activity',
   sections: {
     files,
+    reads,
     administration,
   },
 };

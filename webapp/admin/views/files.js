@@ -6,10 +6,12 @@ import * as api from '../api.js';
 import { confirmByTyping } from '../confirm.js';
 import { card, el, nameCell, table } from '../dom.js';
 import { bytes, count, date, plural } from '../format.js';
+import { readsOf } from './activity/reads.js';
 import { showHifadhi } from './hifadhi.js';
 
 const ROWS = 50;
 const UNNAMED = /^(sos|dtfc)\//; // the files of these spaces are read by their root, not by their path
+const PUBLIC = /^(public|sos|dtfc)\//; // their reads are not logged
 const PURPOSES = {
   public: 'Files outside accounts',
   sos: 'Files of SOS clients',
@@ -129,6 +131,9 @@ async function showFolder(view, place, attempt, notify) {
                 'aria-label': `Copies of ${entry.Name}`,
               }, 'Copies')
               : null,
+            entry.Kind === 'file' && !PUBLIC.test(place)
+            && el('a', { class: 'spread', href: readsOf('file', entry.Id), 'aria-label': `Reads of ${entry.Name}` },
+              'Reads'),
             el('button', {
               class: 'small quiet danger',
               type: 'button',

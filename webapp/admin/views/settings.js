@@ -4,6 +4,7 @@ import { ldap } from './settings/ldap.js';
 import { links } from './settings/links.js';
 import { mail } from './settings/mail.js';
 import { objectStore } from './settings/object-store.js';
+import { reads } from './settings/reads.js';
 import { rules } from './settings/rules.js';
 import { search } from './settings/search.js';
 import { secondFactor } from './settings/second-factor.js';
@@ -18,6 +19,7 @@ export const settings = {
     rules,
     links,
     search,
+    reads,
     'sign-on': signOn,
     ldap,
     'second-factor': secondFactor,

@@ -7,6 +7,7 @@ import { offerUndo, undoButton } from '../../../shared/rewind/offers.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { ago } from '../../format.js';
+import { readsButton } from '../activity/reads.js';
 
 const key = (label) => ({ label, verb: 'Revoke', effect: 'Programs that use it are refused from now on.' });
 // In the order of the list.
@@ -48,6 +49,7 @@ function clientRow({ Id, Kind, Name, Address, UsedAt }, path, refresh) {
   const end = () => confirmAction(`${verb} “${name}”?`, effect, verb, () => api.remove(path).then(ended));
   const erase = () => confirmWipe(name, () => api.post(`${path}/wipe`).then(ended));
   return el('li', {}, el('div', {}, el('bdi', {}, name), el('small', {}, about)),
-    el('div', { class: 'buttons' }, UsedAt && undoButton(Id, name), button(verb, end, '', name),
+    el('div', { class: 'buttons' }, Kind !== 'wipe' && readsButton(Id, name), UsedAt && undoButton(Id, name),
+      button(verb, end, '', name),
       Kind === 'device' && UsedAt && button('Disconnect and erase', erase, '', name)));
 }

@@ -1,0 +1,80 @@
+// The form that searches and exports a log, with the rows that it finds.
+
+import * as api from '../../api.js';
+import { valuesOf } from '../../../shared/forms.js';
+import { card, el, table } from '../../dom.js';
+
+const ROWS = 50;
+const MOST_REQUESTS = 10; // for one click; an answer may have no row, and only say where the search goes on
+
+/**
+ * Returns the card once the newest rows are in it. `route` is the log's route below /api/admin/, `fields` are further
+ * parts of the form, and `fixed` has the parameters that each search gets.
+ */
+export async function logCard({ route, caption, columns, fields = [], fixed = {} }, attempt) {
+  const field = (label, name, type) => el('label', {}, label, el('input', { name, type, autocapitalize: 'none' }));
+  const download = el('a', { class: 'button quiet', download: true }, 'Export as CSV');
+  const results = el('div');
+  const form = el('form', { class: 'row log-filter', role: 'search', submit, input: updateLink },
+    field('Space', 'space', 'text'), field('Who', 'actor', 'text'), field('Path contains', 'path', 'text'), fields,
+    field('First day', 'from', 'date'), field('Last day', 'to', 'date'),
+    el('div', { class: 'row end' }, download, el('button', {}, 'Search')));
+  let latest = 0;
+
+  function submit(event) {
+    event.preventDefault();
+    attempt(() => search({ ...filterOf(form), ...fixed }, []));
+  }
+
+  function updateLink() {
+    download.href = `../api/admin/${route}.csv?${new URLSearchParams({ ...filterOf(form), ...fixed })}`;
+  }
+
+  async function search(filter, earlier, after = null) {
+    const number = ++latest;
+    const { rows, next } = await findRows(route, filter, after);
+    const all = [...earlier, ...rows];
+    if (number === latest) {
+      results.replaceChildren(table(caption, columns, all, next ? 'Nothing matches so far.' : 'Nothing matches.'),
+        next === null
+          ? ''
+          : el('div', { class: 'row end' },
+            el('button', { class: 'quiet', type: 'button', click: () => attempt(() => search(filter, all, next)) },
+              'Older')));
+    }
+  }
+
+  updateLink();
+  await search(fixed, []);
+  return card('', form, results);
+}
+
+/** The parameters of the API. Days begin in the browser's time zone. */
+function filterOf(form) {
+  const { from, to, space, actor, ...others } = valuesOf(form);
+  const start = (day, later) => {
+    const time = new Date(`${day}T00:00`);
+    time.setDate(time.getDate() + later);
+    return time.toJSON();
+  };
+  return Object.fromEntries(
+    Object.entries({
+      ...others,
+      space: space.trim(),
+      actor: actor.trim(),
+      from: from && start(from, 0),
+      until: to && start(to, 1),
+    }).filter(([, value]) => value),
+  );
+}
+
+async function findRows(route, filter, after) {
+  const rows = [];
+  let next = after;
+  for (let request = 0; request < MOST_REQUESTS && rows.length < ROWS && (next || request === 0); request++) {
+    const page = await api.get(`${route}?${new URLSearchParams({ ...filter, limit: ROWS, after: next ?? '' })}`);
+    rows.push(...page.Entries);
+    next = page.Next;
+  }
+  return { rows, next };
+}
