@@ -90,6 +90,7 @@ public final class Bench implements Callable<Integer> {
                 Office.inTomcat(testbed, plan),
                 List.of(new Expiry(testbed, plan)),
                 List.of(new RetentionCost(testbed)),
+                List.of(new ReadLogCost(testbed, plan)),
                 List.of(new DirectoryDumps(testbed, plan)),
                 List.of(new FullDisk(testbed, plan)),
                 List.of(new ManyChunks(testbed, plan)),
