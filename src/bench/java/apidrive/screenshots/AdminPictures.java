@@ -34,6 +34,12 @@ record AdminPictures(Page page, Stage stage) {
                 .see("It works once").dialog());
         pictures.put("administer-leaving", () -> edit("tom").click("Leaves…").fill("successor", "priya").dialog());
         pictures.put("administer-break-in", () -> edit("tom").click("Review").see("Hotel Seeblick").dialog());
+        pictures.put("administer-reads", () -> {
+            String files = "drive/files/marketing/Campaigns/";
+            TestClient.of(stage.demo()).bearer(stage.as("tom").ok("POST", "drive/account/credentials", "Kind", "token",
+                    "Name", "Web shop").text("Secret").orElseThrow()).get("/api/" + files + "?zip").is(200);
+            return admin("activity/reads").see("Web shop").size(1100, 680).window();
+        });
         pictures.put("administer-administrators", () -> admin("activity/administration").see("jonas")
                 .size(1100, 680).window());
         pictures.put("administer-take-down", () -> admin("files/marketing/Campaigns/").see("Launch poster.png")
