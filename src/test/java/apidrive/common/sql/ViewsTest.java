@@ -52,7 +52,20 @@ class ViewsTest {
             entry("unreachable_owners", "owner uuid, since timestamptz, url text, chunks int8"),
             entry("files", "space text, path text, size int8, versions int8, media_type text, modified_at "
                     + "timestamptz, stored_at "
-                    + "timestamptz"),
+                    + "timestamptz, id int8, sha256 text, author text, tags _text, s3_tags jsonb, metadata jsonb"),
+            entry("versions", "space text, path text, file_id int8, version int4, is_current bool, size int8, "
+                    + "sha256 text, author text, sender text, media_type text, stored_at timestamptz, "
+                    + "replaced_at timestamptz, s3_tags jsonb, metadata jsonb, retain_until timestamptz, "
+                    + "has_legal_hold bool"),
+            entry("changes", "space text, space_number int4, position int8, changed_at timestamptz, action text, "
+                    + "path text, old_path text, file_id int8, is_folder bool, files int8, actor text, account text, "
+                    + "credential_id uuid, credential text, address cidr, detail text"),
+            entry("reads", "read_at timestamptz, space text, path text, file_id int8, account text, "
+                    + "credential_id uuid, credential text, link_id uuid, address cidr"),
+            entry("members", "group_name text, account text, role text, is_disabled bool"),
+            entry("rights", "kind text, account text, space text, path text, is_prefix bool, may_see bool, "
+                    + "may_read bool, may_add bool, may_change bool, may_delete bool, reason text, group_name text, "
+                    + "share_id uuid, address text, ends_at timestamptz"),
             entry("accounts", "name text, display_name text, is_group bool, is_administrator bool, is_disabled bool, "
                     + "quota int8, files int8, current_bytes int8, bytes int8"),
             entry("shares", "id uuid, space text, path text, kind text, recipient text, may_read bool, may_add bool, "
