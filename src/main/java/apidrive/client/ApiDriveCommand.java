@@ -71,7 +71,7 @@ public final class ApiDriveCommand {
     public static final List<Group> MORE_COMMANDS = List.of(
             new Group("Files", "mv", "mkdir", "cat", "find", "get", "restore", "rewind", "spaces", "logout"),
             new Group("Sharing and keys", "shares", "edit-share", "unshare", "access-key", "webhook", "encryption"),
-            new Group("Servers", "demo", "migrate", "servers", "join-token", "join", "drain", "state", "keys"),
+            new Group("Servers", "demo", "migrate", "servers", "join-token", "join", "drain", "state", "keys", "sql"),
             new Group("Storage and repair", "storage", "member", "slots", "fsck", "sync-replicas"),
             new Group("Recovery", "bring-back", "restore-backup", "export", "directory"),
             new Group("Chunks and manifests", "put", "renew", "verify", "replicate"),

@@ -21,7 +21,7 @@ final class SqlViewsPage {
             ```
 
             You can rely on these views: they keep their columns, and new columns come at the end.
-            [reader.sql](../../../../ops/postgresql/reader.sql) creates a role that can read them and nothing else.
+            [Ask the drive in SQL](../operate/sql.md) shows how to connect, and has more queries.
 
             Names and accounts are in the database of the directory. The bytes of files are in the database of each
             server (a node), as chunks of up to 64 KiB. A single server with your own PostgreSQL has both sets of views

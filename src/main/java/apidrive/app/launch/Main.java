@@ -76,7 +76,7 @@ public final class Main {
         List<String> libraries = new ArrayList<>(COMMAND_LIBRARIES);
         switch (args.length == 0 ? "" : args[0]) {
             case "serve" -> libraries.addAll(List.of(SERVER_LIBRARIES, ALL_LIBRARIES + "bcprov-"));
-            case "admin-link", "join-token", "keys", "demo", "migrate" -> libraries.add(ALL_LIBRARIES);
+            case "admin-link", "join-token", "keys", "demo", "migrate", "sql" -> libraries.add(ALL_LIBRARIES);
             case "directory" -> libraries.addAll(List.of(ALL_LIBRARIES, SERVER_LIBRARIES + "jakarta.servlet-api-"));
             case "backup", "restore-backup", "export" ->
                     libraries.addAll(List.of(ALL_LIBRARIES, SERVER_LIBRARIES + "jakarta.servlet-api-"));

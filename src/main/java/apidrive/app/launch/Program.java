@@ -50,8 +50,8 @@ public final class Program {
             all.addSubcommand(DirectoryCommand.NAME, directory.spec());
             all.addSubcommand(KeysCommand.NAME, keys.spec());
             all.addSubcommand(new DemoCommand(war));
-            Stream.of(new BackupCommand(), new RestoreBackupCommand(), new ExportCommand(), new MigrateCommand())
-                    .forEach(command -> all.addSubcommand(command.withSettings()));
+            Stream.of(new BackupCommand(), new RestoreBackupCommand(), new ExportCommand(), new MigrateCommand(),
+                    new SqlCommand()).forEach(command -> all.addSubcommand(command.withSettings()));
         });
         return commands.setExecutionStrategy(parsed -> {
             ParseResult last = last(parsed);

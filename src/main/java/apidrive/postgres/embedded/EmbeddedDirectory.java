@@ -99,6 +99,12 @@ public final class EmbeddedDirectory implements AutoCloseable {
         return passwords.all();
     }
 
+    /** Creates the {@link ReaderRole}. Can be repeated. */
+    public void createReader() {
+        Passwords passwords = Passwords.load(folder);
+        superuser(passwords).run(connection -> ReaderRole.create(connection, passwords.of(Passwords.RUNNER)));
+    }
+
     /** Whether this machine has such a server, running or not. */
     public boolean exists() {
         return EmbeddedDatabase.exists(folder);

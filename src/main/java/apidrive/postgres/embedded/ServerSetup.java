@@ -21,7 +21,7 @@ final class ServerSetup {
     private static final String LOCAL_CLIENTS = "host all all 127.0.0.1/32 scram-sha-256\n";
     /** The superuser cannot connect from another machine. */
     private static final String REMOTE_CLIENTS = """
-            hostssl apidrive apidrive,apidrive_owner all scram-sha-256
+            hostssl apidrive apidrive,apidrive_owner,apidrive_reader all scram-sha-256
             hostssl replication,postgres apidrive_replication all scram-sha-256
             """;
     /** The function {@code directory.database_history} reads {@code apidrive.is_embedded}. */

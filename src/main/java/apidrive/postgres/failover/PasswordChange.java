@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.postgres.embedded.Passwords;
+import apidrive.postgres.embedded.ReaderRole;
 import apidrive.postgres.embedded.ReplicatedServer;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.slf4j.Logger;
@@ -19,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * Brings the passwords of the record to one server. The primary sets the next ones, and only then makes them the
  * record's present ones; so every session of a node that has switched begins after the change. Standbys get them by
  * replication. Each server then ends its own older sessions, because a standby can be read too. A login shows whether
- * the server has the passwords, so a change survives a crash or a failover. For one thread.
+ * the server has the passwords, so a change survives a crash or a failover. Each new primary sets the password
+ * of the {@link ReaderRole}. For one thread.
  */
 final class PasswordChange {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordChange.class);
@@ -34,6 +37,7 @@ final class PasswordChange {
 
     private final ReplicatedServer server;
     private Optional<Map<String, String>> known = Optional.empty();
+    private Optional<Map<String, String>> ofReader = Optional.empty();  // from which this primary has derived one
     private boolean isChanging;
     private Optional<Instant> changedAt = Optional.empty();  // by the server's clock; empty without older sessions
     private long switchBeginNanos;
@@ -46,11 +50,19 @@ final class PasswordChange {
     Optional<GroupRecord> step(GroupRecord record, boolean isPrimary) throws SQLException {
         Optional<Map<String, String>> next = record.nextPasswords().filter(passwords -> isPrimary);
         Map<String, String> wanted = next.orElse(record.passwords());
+        if (isPrimary && !ofReader.equals(Optional.of(wanted))) {
+            superuser(wanted).run(connection -> {
+                Sql.run(connection, NO_WAIT);
+                ReaderRole.create(connection, wanted.get(Passwords.RUNNER));
+            });
+        }
+        ofReader = Optional.of(wanted).filter(passwords -> isPrimary);
         if (next.isPresent() || !known.equals(Optional.of(wanted))) {
             bringUpToDate(wanted, isPrimary);
         } else if (changedAt.isPresent() && System.nanoTime() - switchBeginNanos > SWITCH_TIME.toNanos()) {
-            superuser(wanted).run(connection -> Sql.run(connection, END_SESSIONS,
-                    Passwords.REMOTE_ROLES.toArray(String[]::new), changedAt.get()));
+            String[] roles =
+                    Stream.concat(Passwords.REMOTE_ROLES.stream(), Stream.of(ReaderRole.NAME)).toArray(String[]::new);
+            superuser(wanted).run(connection -> Sql.run(connection, END_SESSIONS, roles, changedAt.get()));
             changedAt = Optional.empty();
             known = Optional.empty();  // one of those sessions may have changed the password of its role
             LOG.info("this node's server of the directory has new passwords, and has ended all older sessions");

@@ -14,20 +14,25 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
 import apidrive.common.sql.Sql;
 import apidrive.common.tls.ServerCertificate;
 import apidrive.testing.Ports;
+import apidrive.testing.Programs;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestDatabase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The directory of a node without a database, as a second full node with only the key files uses it. */
 class EmbeddedDirectoryIT {
     private static final String FILES = "/api/drive/files/public/";
+    private static final String PATHS = "SELECT path FROM apidrive_view.files";
 
     @TempDir
     private Path folder;
@@ -41,6 +46,8 @@ class EmbeddedDirectoryIT {
                 Integer.toString(port), "--url", "http://127.0.0.1:" + port)) {
             URI url = host.awaitUrl();
             TestClient.of(url).put(FILES + "a.txt", "a").is(201);
+            assertThat(sql(data, PATHS + ";")).isEqualTo("path\na.txt\n");
+            assertReadsOnlyViews(sql(data, "--print").strip());
 
             try (TestNode joiner = TestNode.start(Map.of("data", joinerData.toString(), "join", url.toString(),
                     "allow-private-peers", "true", "network-key-file", data.resolve("network.key").toString(),
@@ -58,6 +65,10 @@ class EmbeddedDirectoryIT {
                         + "\n-----END CERTIFICATE-----", US_ASCII);
                 assertThatThrownBy(() -> connect(old, old.getProperty("url").replaceFirst("(?<=sslfactoryarg=).*",
                         otherCertificate))).as("expecting another certificate").hasMessageContaining("SSL error");
+                String reader = sql(joinerData, "--print", "--jdbc-url", joiner.database().jdbcUrl(), "--jdbc-user",
+                        TestDatabase.RUNNER).strip();
+                assertThat(reader).endsWith("?sslmode=require&channel_binding=require");
+                assertReadsOnlyViews(reader);
 
                 try (WarProcess command = WarProcess.command(folder.resolve("command.log"), "directory",
                         "new-passwords", "--data", data.toString())) {
@@ -65,6 +76,8 @@ class EmbeddedDirectoryIT {
                 }
 
                 assertThatThrownBy(() -> connect(old, old.getProperty("url"))).hasMessageContaining("password");
+                assertThat(psql(reader, PATHS)).contains("password authentication failed");
+                assertThat(sql(data, PATHS)).isEqualTo("path\na.txt\n");
                 await().until(() -> client.put(FILES + "b.txt", "b").status() / 100 == 2);
                 assertThat(TestClient.of(url).read(FILES + "b.txt")).isEqualTo("b");
 
@@ -87,6 +100,29 @@ class EmbeddedDirectoryIT {
             assertThat(node.awaitExit()).isEqualTo(1);
             assertThat(node.output()).containsOnlyOnce("pgdata-15").doesNotContain("Exception");
         }
+    }
+
+    private String sql(Path data, String... arguments) throws Exception {
+        try (WarProcess command = WarProcess.command(Files.createTempFile(folder, "sql", ".log"), Stream.concat(
+                Stream.of("sql", "--data", data.toString()), Stream.of(arguments)).toArray(String[]::new))) {
+            assertThat(command.awaitExit()).as(command.output()).isZero();
+            return command.output();
+        }
+    }
+
+    private static void assertReadsOnlyViews(String url) throws Exception {
+        assertThat(psql(url, PATHS)).contains("a.txt");
+        assertThat(psql(url, "SELECT kind FROM apidrive_view.rights")).contains("everybody");
+        for (String statement : List.of("SELECT aes_key FROM directory.content", "SELECT hash FROM directory.session",
+                "DELETE FROM apidrive_view.audit", "CREATE TABLE public.mine ()", "SET ROLE apidrive",
+                "SELECT directory.delete_old_audit_rows()", "SELECT rolpassword FROM pg_authid")) {
+            assertThat(psql(url, "SET transaction_read_only = off; " + statement)).contains("permission denied");
+        }
+    }
+
+    private static String psql(String url, String statements) throws Exception {
+        Process psql = Programs.start(new ProcessBuilder("psql", url, "-c", statements).redirectErrorStream(true));
+        return new String(psql.getInputStream().readAllBytes(), US_ASCII);
     }
 
     private static Properties address(Path data) throws Exception {
