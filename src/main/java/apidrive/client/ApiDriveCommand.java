@@ -29,6 +29,7 @@ import apidrive.client.files.SpacesCommand;
 import apidrive.client.files.copy.CpCommand;
 import apidrive.client.files.find.FindCommand;
 import apidrive.client.files.rewind.RewindCommand;
+import apidrive.client.files.rewind.UndoCommand;
 import apidrive.client.files.share.EditShareCommand;
 import apidrive.client.files.share.ShareCommand;
 import apidrive.client.files.share.SharesCommand;
@@ -56,7 +57,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {LoginCommand.class, LogoutCommand.class, CpCommand.class, SyncCommand.class, LsCommand.class,
             MvCommand.class, RmCommand.class, RestoreCommand.class, RewindCommand.class, MkdirCommand.class,
             CatCommand.class, SpacesCommand.class, ShareCommand.class, SharesCommand.class, UnshareCommand.class,
-            EditShareCommand.class, FindCommand.class,
+            EditShareCommand.class, FindCommand.class, UndoCommand.class,
             AccessKeyCommand.class, StorageCommand.class, WebhookCommand.class, EncryptionCommand.class,
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             StatusCommand.class, BringBackCommand.class,
@@ -69,7 +70,7 @@ public final class ApiDriveCommand {
             "login", "ls", "cp", "sync", "rm", "share", "serve", "admin-link", "status", "backup");
     /** All other commands, which the help only names. */
     public static final List<Group> MORE_COMMANDS = List.of(
-            new Group("Files", "mv", "mkdir", "cat", "find", "get", "restore", "rewind", "spaces", "logout"),
+            new Group("Files", "mv", "mkdir", "cat", "find", "get", "restore", "rewind", "undo", "spaces", "logout"),
             new Group("Sharing and keys", "shares", "edit-share", "unshare", "access-key", "webhook", "encryption"),
             new Group("Servers", "demo", "migrate", "servers", "join-token", "join", "drain", "state", "keys", "sql"),
             new Group("Storage and repair", "storage", "member", "slots", "fsck", "sync-replicas"),

@@ -72,9 +72,12 @@ public final class DriveHistory {
         return requireSuccess(folder, requests.await(rewind("GET", folder, moment, paging))).document();
     }
 
-    /** Starts a rewind, and returns its status. It is never repeated, which would replace that status. */
-    public Document startRewind(DrivePath folder, Instant moment) throws InterruptedException {
-        Change start = new Change(files.server(), () -> rewind("POST", folder, moment, ""), () -> Outcome.UNKNOWN);
+    /**
+     * Starts a rewind, and returns its status. It is never repeated, which would replace that status. {@code filter}
+     * continues the query.
+     */
+    public Document startRewind(DrivePath folder, Instant moment, String filter) throws InterruptedException {
+        Change start = new Change(files.server(), () -> rewind("POST", folder, moment, filter), () -> Outcome.UNKNOWN);
         return requireSuccess(folder, start.send()).document();
     }
 

@@ -10,7 +10,8 @@ enum Effect {
     TRASH("to the trash, because created since", false),
     LOST("cannot come back, because the history has no version from then or before", true),
     OLDER("back to an older version, because the history no longer has the one from then", true),
-    SHARED("back to where a share or link applies", true);
+    SHARED("back to where a share or link applies", true),
+    KEPT("changed by others since; their work stays, unless you choose it with --also ID,ID or --also all", true);
 
     private final String description;
     private final boolean isWarning;

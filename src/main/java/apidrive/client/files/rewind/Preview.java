@@ -21,14 +21,16 @@ final class Preview {
     private final DriveHistory history;
     private final DrivePath folder;
     private final Instant moment;
+    private final String filter;
     private final Document summary;
 
-    Preview(DriveFiles files, DrivePath folder, Instant moment) throws InterruptedException {
+    Preview(DriveFiles files, DrivePath folder, Instant moment, String filter) throws InterruptedException {
         this.files = files;
         this.history = new DriveHistory(files);
         this.folder = folder;
         this.moment = moment;
-        this.summary = history.previewRewind(folder, moment, "&limit=1");
+        this.filter = filter;
+        this.summary = history.previewRewind(folder, moment, filter + "&limit=1");
     }
 
     /** Prints one line for each file and folder with this effect. */
@@ -36,11 +38,11 @@ final class Preview {
         String after = "";
         for (long left = count(effect); left > 0; ) {
             String paging = "&only=" + effect.text() + "&limit=" + PAGE + "&after=" + ServerUrl.encoded(after);
-            List<Document> items = history.previewRewind(folder, moment, paging).documents("Entries");
+            List<Document> items = history.previewRewind(folder, moment, filter + paging).documents("Entries");
             for (Document item : items) {
                 after = item.text("Path").orElseThrow();
                 out.printf(ROW, effect.text(), item.text("From").map(from -> plain(from) + " -> ").orElse(""),
-                        plain(after));
+                        plain(after) + (effect == Effect.KEPT ? "  (id " + Table.value(item, "Id") + ")" : ""));
             }
             out.flush();
             left = items.isEmpty() ? 0 : left - items.size();  // other clients may change the folder meanwhile

@@ -1,2 +1,5 @@
-/** The command that rewinds a folder. The server plans and runs the rewind; the command only asks and reports. */
+/**
+ * The commands that rewind a folder, and that undo what one actor did. The server plans and runs each rewind; the
+ * commands only ask and report.
+ */
 package apidrive.client.files.rewind;
