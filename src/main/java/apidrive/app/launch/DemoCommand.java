@@ -13,6 +13,7 @@ import apidrive.client.cli.DurationConverter;
 import apidrive.client.cli.Subcommand;
 import apidrive.common.config.ConfigException;
 import apidrive.common.name.UserHome;
+import apidrive.common.os.IdleMemory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

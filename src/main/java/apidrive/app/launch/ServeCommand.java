@@ -15,6 +15,7 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
 import apidrive.common.config.SettingGroup;
 import apidrive.common.job.JobRunner;
+import apidrive.common.os.IdleMemory;
 import apidrive.common.problem.HelpPage;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,4 +1,4 @@
-package apidrive.app.launch;
+package apidrive.common.os;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -7,7 +7,7 @@ import java.time.Duration;
 import com.sun.management.HotSpotDiagnosticMXBean;
 
 /** Returns free memory to the system, because starting needs several times as much as running. */
-final class IdleMemory {
+public final class IdleMemory {
     private static final Duration IDLE_COLLECTION = Duration.ofMinutes(1);
     private static final int MIN_FREE_PERCENT = 10;  // of the heap after a collection
     private static final int MAX_FREE_PERCENT = 30;
@@ -16,7 +16,7 @@ final class IdleMemory {
     }
 
     /** Releases free memory now, and later whenever the process is idle. */
-    static void release() throws IOException {
+    public static void release() throws IOException {
         HotSpotDiagnosticMXBean virtualMachine = ManagementFactory.newPlatformMXBeanProxy(
                 ManagementFactory.getPlatformMBeanServer(), "com.sun.management:type=HotSpotDiagnostic",
                 HotSpotDiagnosticMXBean.class);
