@@ -45,7 +45,7 @@ record DemoClient(HttpClient http, URI server, String token) {
 
     private HttpRequest.Builder request(String route) {
         HttpRequest.Builder request = HttpRequest.newBuilder(server.resolve("/api/" + route.replace(" ", "%20")))
-                .timeout(TIMEOUT).header("Accept", Format.JSON_TYPE);
+                .timeout(TIMEOUT).header("Accept", Format.JSON_TYPE).header("User-Agent", "the demo");
         return token == null ? request : request.header("Authorization", "Bearer " + token);
     }
 
