@@ -82,8 +82,7 @@ function credentialRow({ Id, Kind, Name, CreatedAt, UsedAt, EndsAt, IsFolderMiss
     confirmRevocation({ Id, Name }, 'Delete',
       'Programs that use it can no longer open your files. You cannot undo this.', reload);
   return row({ tile: iconTile('key'), name: Name, about }, UsedAt && readsButton(Id, Name),
-    UsedAt && undoButton(Id, Name),
-    iconButton('delete', 'Delete', Name, remove));
+    UsedAt && undoButton(Id, Name), iconButton('delete', 'Delete', Name, remove));
 }
 
 async function create(kind, account, reload) {

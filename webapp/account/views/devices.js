@@ -57,8 +57,7 @@ function deviceRow(device, reload) {
         send('POST', drive(`account/devices/${device.Id}/wipe`)).then(reload).then(() => offerUndo(device.Id, Name)));
   return row({ tile: iconTile(/^(Android|iOS) /.test(Name) ? 'phone' : 'screen'), name: el('bdi', {}, Name), about },
     UsedAt && readsButton(device.Id, Name), UsedAt && undoIcon(device.Id, Name),
-    button('Disconnect', disconnect, '', Name),
-    UsedAt && button('Disconnect and erase', erase, '', Name));
+    button('Disconnect', disconnect, '', Name), UsedAt && button('Disconnect and erase', erase, '', Name));
 }
 
 function instructions(onScan) {

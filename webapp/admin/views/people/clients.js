@@ -50,6 +50,5 @@ function clientRow({ Id, Kind, Name, Address, UsedAt }, path, refresh) {
   const erase = () => confirmWipe(name, () => api.post(`${path}/wipe`).then(ended));
   return el('li', {}, el('div', {}, el('bdi', {}, name), el('small', {}, about)),
     el('div', { class: 'buttons' }, Kind !== 'wipe' && readsButton(Id, name), UsedAt && undoButton(Id, name),
-      button(verb, end, '', name),
-      Kind === 'device' && UsedAt && button('Disconnect and erase', erase, '', name)));
+      button(verb, end, '', name), Kind === 'device' && UsedAt && button('Disconnect and erase', erase, '', name)));
 }
