@@ -99,7 +99,7 @@ class AdminAnswersTest {
                 "chunks?id=" + chunk.substring(0, 3), "database", "network/repair", "network/partitions",
                 "network/heal", "shares", "storage", "health", "directory",
                 "network/risk", "network/unreachable-owners", "files", "spaces", "files/public", "hifadhi", "changes",
-                "changes.csv", "search", "ldap", "shares/old-links")) {
+                "changes.csv", "reads", "reads.csv", "search", "ldap", "shares/old-links")) {
             done(done, admin.get(path));
         }
         done(done, admin.head("events"));
