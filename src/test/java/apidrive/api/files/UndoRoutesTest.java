@@ -151,6 +151,17 @@ class UndoRoutesTest {
     }
 
     @Test
+    void damage_that_a_colleague_has_moved_to_another_space_is_found_there() {
+        String own = "bob" + suffix;
+        bob.post(team + "plan?move=plan&space=" + own).is(200);
+
+        assertThat(admin.get(ACTORS + "/" + laptop).all("Spaces.Space")).containsExactlyInAnyOrder(group, own);
+        admin.post(FILES + own + "/?rewind=" + moment + "&by=" + laptop).ok();
+
+        await().until(() -> bob.read(FILES + own + "/plan").equals("good"));
+    }
+
+    @Test
     void a_missing_or_unknown_actor_rewinds_nothing() {
         mia.post(url("")).is(400);
         mia.post(team + "?rewind=" + moment + "&also=all").is(400);

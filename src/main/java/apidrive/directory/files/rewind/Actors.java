@@ -43,12 +43,17 @@ public final class Actors {
              WHERE actor_id IS NOT NULL AND (is_managed OR owner = ?::uuid)
              GROUP BY 1, 2, 3, 4, 5 ORDER BY last DESC LIMIT %d"""
             .formatted(LoggedChange.SOURCE, Chart.IS_CHANGE_OR_REWIND, Actor.DESCRIBE, MAX_LISTED);
+    /** A file takes what the actor has written along to another space. */
     private static final String CHANGED_SPACES = WITH_SPACES + """
             SELECT space, space_name, start, last, (SELECT display_name FROM directory.account WHERE account = holder),
                    is_encrypted FROM spaces JOIN (
-                   SELECT space, max(at) AS last
-                     FROM directory.change, (SELECT ?::uuid, ?::text) AS given (actor_id, person)
-                    WHERE at > (SELECT min(start) FROM spaces) AND %s AND %s GROUP BY space) AS changed USING (space)
+                   SELECT found.space, max(at) AS last
+                     FROM directory.change, (SELECT ?::uuid, ?::text) AS given (actor_id, person), LATERAL (
+                          SELECT change.space
+                           UNION ALL
+                          SELECT space FROM directory.entry WHERE entry = change.entry AND action = 'write') AS found
+                    WHERE at > (SELECT min(start) FROM spaces) AND %s AND %s
+                    GROUP BY found.space) AS changed USING (space)
              WHERE last > start AND (is_managed OR ? AND EXISTS (
                        SELECT FROM directory.right_in_force, caller
                         WHERE space = spaces.space AND subject = ANY (subjects) AND may_change))

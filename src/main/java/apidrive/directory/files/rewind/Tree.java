@@ -41,8 +41,33 @@ final class Tree implements AutoCloseable {
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     /**
-     * Follows a table {@code touched} that has entries, each with the sorted {@code times} of the actor's changes. A
-     * version that the actor has deleted by its S3 id is newer than the current one.
+     * The version to which a file of {@link #NODES} goes back: the newest that the actor has not written, and that no
+     * other actor has withdrawn. A rewind brings an earlier version back, which stays its writer's, and withdraws
+     * those after it. S3 withdraws a version by deleting it, and renumbers the one before it.
+     */
+    private static final String VERSION = """
+            WITH written AS (
+                SELECT version, stored_at, retired_at, written_at,
+                       CASE WHEN written_at = ANY (rewound) AND written_at <> ALL (times)
+                            THEN min(written_at) OVER (PARTITION BY content) END AS rewound_to
+                  FROM directory.version, COALESCE(first_at, stored_at) AS written_at
+                 WHERE space = here AND entry = touched.entry AND times <> '{}'),
+            judged AS (
+                SELECT *, COALESCE(rewound_to, written_at) AS origin,
+                       min(rewound_to) OVER later < COALESCE(rewound_to, written_at)
+                       OR min(written_at) OVER later < written_at AND retired_at <> ALL (times) AS is_withdrawn,
+                       COALESCE(retired_at, CASE lag(version) OVER later WHEN version + 1
+                                            THEN lag(written_at) OVER later END) AS ended_at
+                  FROM written WINDOW later AS (ORDER BY version DESC))
+            SELECT version, version <> present.version AND (ended_at = ANY (times)) IS NOT TRUE AS is_older
+              FROM judged
+             WHERE CASE WHEN is_chosen THEN written_at < times[1]
+                        ELSE NOT ARRAY[origin, COALESCE(rewound_to, stored_at)] <@ times
+                             AND is_withdrawn IS NOT TRUE END
+             ORDER BY (is_chosen AND ended_at = times[1]) IS NOT TRUE, origin DESC, version DESC LIMIT 1""";
+    /**
+     * Follows a table {@code touched} that has entries, each with the sorted {@code times} of the actor's changes, and
+     * with the times at which any rewind has written versions, as {@code rewound}.
      */
     private static final String NODES = """
             SELECT touched.entry, times[1] AS touched_at, is_chosen,
@@ -74,13 +99,8 @@ final class Tree implements AutoCloseable {
                                   WHERE space = here AND entry = touched.entry AND since <> ALL (times)
                                     AND (since < times[1] OR NOT is_chosen)
                                   ORDER BY since DESC LIMIT 1) AS back ON true
-              LEFT JOIN LATERAL (SELECT version, COALESCE(retired_at <> ALL (times), false) AS is_older
-                                   FROM directory.version, COALESCE(first_at, stored_at) AS written_at
-                                  WHERE space = here AND entry = touched.entry AND times <> '{}'
-                                    AND CASE WHEN is_chosen THEN written_at < times[1]
-                                             ELSE NOT ARRAY[written_at, stored_at] <@ times END
-                                  ORDER BY is_older, written_at DESC, version DESC LIMIT 1) AS was ON true"""
-            .formatted(Comparison.differ("here", "touched.entry", "was.version, present.version"));
+              LEFT JOIN LATERAL (%s) AS was ON true"""
+            .formatted(Comparison.differ("here", "touched.entry", "was.version, present.version"), VERSION);
     /**
      * Besides its own entry, a row stands for the folders that were created above it, for the file that was moved
      * onto it, and for what came with a folder. An entry keeps its number and versions in another space, so the rows
@@ -99,7 +119,7 @@ final class Tree implements AutoCloseable {
                        SELECT entry, key FROM directory.placement
                         WHERE space = here AND parent = inside.entry AND since = at OFFSET 0) AS child
                  WHERE is_folder),
-            touched AS MATERIALIZED (
+            changes AS MATERIALIZED (
                 SELECT entry, array_agg(DISTINCT at ORDER BY at) AS times FROM (
                        SELECT entry, at FROM logged
                         UNION ALL
@@ -117,16 +137,22 @@ final class Tree implements AutoCloseable {
                                WHERE space = here AND parent = old_folders[cardinality(old_folders)] AND until = at
                                  AND key = substring(old_path FROM '[^/]*$') OFFSET 0) AS source
                         WHERE action = 'move' AND NOT is_folder) AS changed
-                 GROUP BY entry)
+                 GROUP BY entry),
+            touched AS (
+                SELECT *, ARRAY(SELECT DISTINCT at FROM directory.change, given
+                                 WHERE space = here AND at > moment AND rewind IS NOT NULL) AS rewound FROM changes)
             %s""".formatted(UndoScope.GIVEN, Chart.IS_CHANGE, UndoScope.HAS_ROW, NODES);
     private static final String UNTOUCHED = """
-            WITH %s, touched AS (SELECT unnest(?::bigint[]) AS entry, '{}'::timestamptz[] AS times)
+            WITH %s,
+            touched (entry, times, rewound) AS (SELECT unnest(?::bigint[]), '{}'::timestamptz[], '{}'::timestamptz[])
             %s""".formatted(UndoScope.GIVEN, NODES);
+    /** A version that a rewind has brought back is not the work of the person who started it. */
     private static final String OF_OTHERS = """
             WITH %s
             SELECT change.entry, folders, at, action IN ('trash', 'delete') AS is_deletion
               FROM directory.change, given
-             WHERE space = here AND at > moment AND change.entry IS NOT NULL AND %s AND NOT %s"""
+             WHERE space = here AND at > moment AND change.entry IS NOT NULL AND %s AND NOT %s
+               AND (rewind IS NULL OR action <> 'write')"""
             .formatted(UndoScope.GIVEN, Chart.IS_CHANGE, UndoScope.HAS_ROW);
     /** The rules take seconds for a large tree. A snapshot locks no row, so it keeps no writer waiting. */
     private static final String ALLOW_PAUSES = "SET LOCAL idle_in_transaction_session_timeout = '2min'";

@@ -48,9 +48,15 @@ final class UndoPlan {
 
     /** The caller undoes only what it may change now, and learns nothing of the rest. */
     private void limitToRights(Node node) {
-        if (!mayRearrange(node.last, node.touchedAt) || !mayRearrange(node.goal, node.touchedAt)) {
+        if (node.move != Move.NONE && !(mayMove(node, node.last) && mayMove(node, node.goal))) {
             node.move = Move.NONE;
             node.goal = node.last;
+            node.usedAt = Instant.MAX;
+        }
+        if (node.isOlder && !rightsTo(node, Instant.EPOCH).has(Right.READ)) {  // it may be from before the share
+            node.version = 0;
+            node.isLost = true;
+            node.isOlder = false;
         }
         Rights rights = rightsTo(node, node.touchedAt);
         if (!rights.has(Right.READ) || !rights.has(Right.CHANGE)) {
@@ -61,9 +67,12 @@ final class UndoPlan {
         }
     }
 
-    private boolean mayRearrange(Place place, Instant changedAt) {
-        return Stream.of(Right.READ, Right.ADD, Right.CHANGE, Right.DELETE)
-                .allMatch(rightsTo(tree.get(place.parent()), changedAt)::has);
+    private boolean mayMove(Node node, Place place) {
+        boolean isRename =
+                node.move == Move.RETURN && node.state == State.PLACED && node.goal.parent() == node.last.parent();
+        Rights rights = rightsTo(tree.get(place.parent()), node.touchedAt);
+        return rights.has(Right.READ) && rights.has(Right.CHANGE)
+                && (isRename || rights.has(Right.ADD) && rights.has(Right.DELETE));
     }
 
     /** What has been deleted has the rights of the folder that it was in. */
@@ -98,11 +107,13 @@ final class UndoPlan {
         }
     }
 
-    /** What the actor has brought stays, if others have worked on it or in it since. */
+    /** What the actor has brought stays if others have worked on it or in it since, and so do the folders above. */
     private void keepWithItsFolders(Node used) {
+        boolean isStaying = false;
         for (Node node : upByGoal(used).takeWhile(above -> !above.staysDeleted()).toList()) {
             if (node.move == Move.REMOVE) {
-                if (used.usedAt.isBefore(node.displacedAt) || node == used && node.isChosen) {
+                isStaying |= !used.usedAt.isBefore(node.displacedAt) && !(node == used && node.isChosen);
+                if (!isStaying) {
                     return;
                 }
                 node.keep();

@@ -97,6 +97,78 @@ class UndoTest extends RewindFixture {
     }
 
     @Test
+    void what_stays_keeps_the_folders_into_which_it_was_moved_later() {
+        put(bob, "ada/w/first/his", 11);
+        put(bob, "ada/w/both", 12);
+        List.of("ada/w/first/hers", "ada/w/both").forEach(file -> put(ada, file, 5));
+        move(bob, "ada/w/first/", "ada/w/second/first/");
+        move(bob, "ada/w/both", "ada/w/third/both");
+
+        undo(BOB);
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 1L, "w/d/b", 2L, "w/second/first/hers", 5L, "w/third/both", 5L));
+    }
+
+    @Test
+    void a_version_that_an_undo_has_brought_back_stays_its_writers() {
+        Caller eve = person("eve");
+        share(ada, "ada/w/", eve);
+        put(bob, "ada/w/a", 11);
+        put(eve, "ada/w/a", 12);
+
+        undo(Undo.of("eve"));
+        assertThat(files()).containsEntry("w/a", 11L);
+        undo(BOB);
+        assertThat(files()).containsEntry("w/a", 1L);
+        undo(Undo.of("eve"));
+        assertThat(files()).containsEntry("w/a", 1L);
+    }
+
+    @Test
+    void a_later_rewind_of_another_person_stays() {
+        put(ada, "ada/w/a", 3);
+        put(bob, "ada/w/a", 11);
+        rewind("ada/", moment);
+
+        undo(BOB);
+
+        assertThat(files()).containsEntry("w/a", 1L);
+    }
+
+    @Test
+    void a_missing_version_gives_the_one_before_it_but_not_to_a_recipient() {
+        put(bob, "ada/w/a", 11);
+        put(ada, "ada/w/a", 3, 4);
+        put(bob, "ada/w/a", 12);
+        directory.deleteVersion(path("ada/w/a"), 4, ada, NONE);
+
+        assertThat(effects(BOB, bob)).containsExactly("kept w/a", "lost w/a");
+        assertThat(effects(BOB)).contains("older w/a");
+        undo(BOB);
+
+        assertThat(files()).containsEntry("w/a", 3L);
+    }
+
+    @Test
+    void what_a_recipient_may_not_move_back_keeps_its_new_folder() {
+        put(ada, "ada/other/old", 3);
+        share(ada, "ada/other/", bob);
+        moment = directory.now();
+        move(bob, "ada/other/old", "ada/w/new/old");
+        database.update("UPDATE directory.right SET ends_at = now() WHERE entry = ?", id(ada, "ada/other/"));
+
+        assertThat(effects(BOB, bob)).isEmpty();
+    }
+
+    @Test
+    void a_recipient_who_may_not_delete_undoes_a_rename() {
+        move(bob, "ada/w/a", "ada/w/a.locked");
+        database.update("UPDATE directory.right SET may_delete = false WHERE entry = ?", id(ada, "ada/w/"));
+
+        assertThat(effects(BOB, bob)).containsExactly("move w/a");
+    }
+
+    @Test
     void a_deleted_folder_merges_with_the_one_that_has_its_name() {
         put(ada, "ada/w/d/c", 3);
         delete(bob, "d/");
