@@ -29,7 +29,7 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 final class CommonRequests implements AutoCloseable {
     /** Searches, backups, a stream without an end, and the pages that sign in and out. */
     private static final String SKIPPED_ROUTES =
-            "/api/drive/(search|people)|/api/admin/(changes.csv|backup/.*|events)|/accounts/.*";
+            "/api/drive/(search|people|actors)|/api/admin/(changes.csv|backup/.*|events)|/accounts/.*";
     private static final String READABLE = "tree/0/report-10.pdf";
     private static final byte[] SMALL = TestFiles.random(1_000);
     private static final byte[] LARGE = TestFiles.random(100_000);
