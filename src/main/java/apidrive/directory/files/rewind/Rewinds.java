@@ -146,7 +146,7 @@ public final class Rewinds {
         return database.inSnapshot(connection -> TimeLimit.extend(connection, MAX_COMPARISON, same -> {
             UndoScope scope = UndoScope.of(connection, folder, moment, undo, caller, directory.now());
             try (Tree tree = new Tree(scope, largeTree)) {
-                UndoPlan.steps(tree, scope);
+                UndoPlan.settle(tree, scope);
                 return Preview.of(folder, UndoEffects.of(tree, scope.past()), query);
             }
         }));
@@ -167,7 +167,7 @@ public final class Rewinds {
         List<Step> steps = database.inSnapshot(connection -> TimeLimit.extend(connection, MAX_COMPARISON, same -> {
             UndoScope scope = UndoScope.of(connection, folder, moment, undo, caller, now);
             try (Tree tree = new Tree(scope, largeTree)) {
-                return UndoPlan.steps(tree, scope).toList();
+                return UndoPlan.settle(tree, scope).toList();
             }
         }));
         return runBriefly(database.inTransactionByIndex(connection -> {

@@ -7,7 +7,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,6 +18,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.text.UpperCase;
 import apidrive.directory.base.path.FilePath;
@@ -313,7 +313,6 @@ final class Tree implements AutoCloseable {
     }
 
     private static Instant time(ResultSet row, String column) throws SQLException {
-        OffsetDateTime time = row.getObject(column, OffsetDateTime.class);
-        return time == null ? null : time.toInstant();
+        return Instants.nullable(row, column).orElse(null);
     }
 }

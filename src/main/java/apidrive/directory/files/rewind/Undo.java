@@ -10,8 +10,4 @@ import java.util.Set;
  * @param isAllChosen whether all of those do
  */
 public record Undo(String actor, Set<Long> chosen, boolean isAllChosen) {
-    /** Leaves the work of all others as it is. */
-    public static Undo of(String actor) {
-        return new Undo(actor, Set.of(), false);
-    }
 }

@@ -30,8 +30,8 @@ final class UndoPlan {
         this.grants = grants.stream().collect(Collectors.groupingBy(Grant::entry));
     }
 
-    /** Reads the tree and applies the rules. Returns the steps in their order, without their numbers. */
-    static Stream<Step> steps(Tree tree, UndoScope scope) throws SQLException {
+    /** Reads the tree, and applies the rules to its nodes. Returns the steps in their order, without numbers. */
+    static Stream<Step> settle(Tree tree, UndoScope scope) throws SQLException {
         tree.read();
         UndoPlan plan = new UndoPlan(tree, scope.grants());
         if (!scope.grants().contains(Grant.all(tree.top().entry))) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Bob's laptop is infected. He works in the folder {@code w/}, which Ada has shared with him. */
 class UndoTest extends RewindFixture {
-    private static final Undo BOB = Undo.of("bob");
+    private static final Undo BOB = by("bob");
 
     private Instant moment;
 
@@ -116,11 +116,11 @@ class UndoTest extends RewindFixture {
         put(bob, "ada/w/a", 11);
         put(eve, "ada/w/a", 12);
 
-        undo(Undo.of("eve"));
+        undo(by("eve"));
         assertThat(files()).containsEntry("w/a", 11L);
         undo(BOB);
         assertThat(files()).containsEntry("w/a", 1L);
-        undo(Undo.of("eve"));
+        undo(by("eve"));
         assertThat(files()).containsEntry("w/a", 1L);
     }
 
@@ -233,7 +233,7 @@ class UndoTest extends RewindFixture {
                 Optional.of(latest), Optional.empty())), ada);
         assertThat(files()).containsEntry("versioned/key", 6L);
 
-        undo(Undo.of("ada"));
+        undo(by("ada"));
 
         assertThat(files()).containsEntry("versioned/key", 7L);
     }
@@ -290,7 +290,7 @@ class UndoTest extends RewindFixture {
         put(ada, "ada/w/d/b", 5);
 
         moment = undo.undoMoment();
-        undo(Undo.of(undo.id().toString()));
+        undo(by(undo.id().toString()));
 
         assertThat(files()).isEqualTo(Map.of("w/a", 11L, "w/d/b", 5L));
     }
@@ -313,8 +313,8 @@ class UndoTest extends RewindFixture {
         move(ada, "ada/w/d/", "ada/secret/d/");
 
         assertThat(effects(BOB, bob)).containsExactly("revert w/a", "shared w/a");
-        assertThatThrownBy(() -> effects(Undo.of("ada"), bob)).matches(FORBIDDEN::matches);
-        assertThatThrownBy(() -> effects(Undo.of("eve"), person("eve"))).matches(FORBIDDEN::matches);
+        assertThatThrownBy(() -> effects(by("ada"), bob)).matches(FORBIDDEN::matches);
+        assertThatThrownBy(() -> effects(by("eve"), person("eve"))).matches(FORBIDDEN::matches);
         rewinds.startUndo(path("ada/"), moment, BOB, bob);
         finish();
 
@@ -350,6 +350,10 @@ class UndoTest extends RewindFixture {
 
         assertThat(finish().skipped()).isEqualTo(3);
         assertThat(files()).isEqualTo(Map.of("w/a", 5L, "w/d/b", 5L, "w/new/hers", 5L, "w/new/his", 12L));
+    }
+
+    private static Undo by(String actor) {
+        return new Undo(actor, Set.of(), false);
     }
 
     private Rewind undo(Undo undo) {
