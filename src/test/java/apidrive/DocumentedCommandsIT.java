@@ -7,7 +7,6 @@ import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAdmin.adminSession;
 import static apidrive.testing.TestAdmin.createToken;
 import static apidrive.testing.TestFiles.random;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -42,10 +41,13 @@ class DocumentedCommandsIT {
 
     @Test
     void the_commands_for_files_and_folders_work() throws Exception {
-        try (TestNode node = TestNode.start(Map.of("registration", "true"))) {
-            byte[] account = "{\"Name\": \"mara\", \"Password\": \"correct horse battery\"}".getBytes(UTF_8);
-            TestClient.of(node).post("/api/drive/registration", account, "Content-Type", "application/json");
-            Files.writeString(folder.resolve("password.txt"), "correct horse battery");
+        try (TestNode node = TestNode.start()) {
+            TestClient mara = invite(administrator(node), "mara");
+            String plan = "/api/drive/files/mara/plan.txt";
+            mara.put(plan, "good").is(201);
+            mara.signedOut().basic(mara.ok("POST", "/api/drive/account/credentials", "Kind", "app-password", "Name",
+                    "Work laptop").text("Secret").orElseThrow()).put(plan, "damaged").is(200);
+            Files.writeString(folder.resolve("password.txt"), PASSWORD);
             Files.writeString(Files.createDirectory(folder.resolve("photos")).resolve("beach.jpg"), "sand");
             List<String> blocks = DocumentedCommands.blocks("use/command-line.md");
             String lines = String.join("", blocks.subList(1, blocks.size()))  // the first installs the command
@@ -58,6 +60,7 @@ class DocumentedCommandsIT {
             assertThat(out).containsPattern(" 4 B +\\d+ \\w{3} \\d{4}, \\d\\d:\\d\\d  beach.jpg\n").contains("/s/");
             assertThat(folder.resolve(".config/apidrive/login.json")).exists();
             assertThat(folder.resolve("beach.jpg")).hasContent("sand");
+            assertThat(mara.read(plan)).isEqualTo("good");
             assertThat(node.database().texts("SELECT path FROM directory.trash")).isEmpty();
         }
     }
