@@ -4,6 +4,7 @@ import { allShares, isFolder, nameOf } from '../shared/shares.js';
 import { drive, send } from '../shared/http.js';
 import { parentOf } from './address.js';
 import { isEncrypted, loadKeys } from './crypto/keyring.js';
+import { loadMounts } from './mounts.js';
 
 export const PUBLIC = 'public';
 
@@ -15,19 +16,22 @@ export const account = {
   spaces: [],
   shares: [],
   received: [],
+  mounts: [],
   favouriteIds: new Set(),
 };
 
 export async function loadAccount() {
-  const [{ Spaces }, shares, received, { Ids }] = await Promise.all([
+  const [{ Spaces }, shares, received, mounts, { Ids }] = await Promise.all([
     send('GET', drive('account')),
     allShares('shares'),
     allShares('shares/received'),
+    loadMounts(),
     send('GET', drive('favourites/ids')),
     loadKeys(),
   ]);
   account.favouriteIds = new Set(Ids);
   account.spaces = Spaces;
+  account.mounts = mounts;
   account.shares = shares.filter((share) => !share.IsInTrash);
   account.received = received.filter((share) => !share.IsInTrash);
 }
@@ -42,7 +46,7 @@ export const isViewer = (item) => roleIn(item) === 'viewer';
 
 export const isManager = (item) => roleIn(item) === 'manager';
 
-export const mayShare = (item) => isOwn(item) && !isViewer(item) && !isEncrypted(item) && !item.at;
+export const mayShare = (item) => isOwn(item) && !isViewer(item) && !isEncrypted(item) && !item.at && !item.mount;
 
 export const mayRewind = (item) => isManager(item) || (account.isAdministrator && isOwn(item));
 
@@ -65,8 +69,8 @@ export const may = (right, item) =>
   || account.received.some((share) => contains(share, item) && share.Rights.includes(right));
 
 export const mayMove = (item) =>
-  item.Path !== '' && !item.at
-  && ['read', 'change', 'delete'].every((right) => may(right, item));
+  item.mount?.MayMove
+    ?? (item.Path !== '' && !item.at && ['read', 'change', 'delete'].every((right) => may(right, item)));
 
 /** Whether items can be moved or copied into the folder. */
 export const takesFiles = (folder) => may('see', folder) && may('add', folder);

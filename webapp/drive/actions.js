@@ -8,22 +8,27 @@ import { foldersAbove, isSame, may, mayMove, mayPurge, mayRewind, mayShare } fro
 import { openActivity } from './activity.js';
 import { hashInParent, parentOf } from './address.js';
 import { downloadUrl } from './api.js';
-import { addFavourites, copy, deleteForever, move, removeFavourites, rename, restore, share,
+import { addFavourites, copy, decline, deleteForever, move, removeFavourites, rename, restore, share, takeBack,
   trash } from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { openDetails } from './details.js';
 import { edit, mayEdit } from './editor/actions.js';
 import { saveDecrypted } from './encrypted.js';
 import { isFavourite, mayMark } from './favourites.js';
+import { isDeclined } from './mounts.js';
 import { openRewind } from './rewind/dialog.js';
 
 /** @typedef {import('../shared/viewer.js').Action & {shortcut?: string, isMenuOnly?: boolean}} Action */
 
 /**
- * Returns groups of actions for one or more items of a view.
+ * Returns groups of actions for one or more items of a view. Among files, a mount is only moved along.
  * @returns {Action[][]}
  */
-export function actionsFor(items, view) {
+export function actionsFor(selected, view) {
+  const items = selected.filter((item) => !item.mount);
+  if (items.length === 0) {
+    return mountActions(selected);
+  }
   if (view.isTrash) {
     return offered([[
       { label: 'Restore', icon: 'restore', run: () => restore(items) },
@@ -32,7 +37,7 @@ export function actionsFor(items, view) {
     ]]);
   }
   const [first] = items;
-  const isOne = items.length === 1;
+  const isOne = selected.length === 1;
   /** @type {Action | false} */
   const rewind = isOne && isFolder(first) && mayRewind(first)
     && { label: 'Rewind', icon: 'rewind', isMenuOnly: true, run: () => openRewind(first, first.at) };
@@ -54,7 +59,7 @@ export function actionsFor(items, view) {
   ], [
     isOne && mayEdit(first) && { label: 'Edit', icon: 'edit', isMenuOnly: true, run: () => edit(first) },
     isOne && allow('change') && { label: 'Rename', icon: 'pen', shortcut: 'F2', run: () => rename(first) },
-    items.every(mayMove) && { label: 'Move', icon: 'move', run: () => move(items) },
+    selected.every(mayMove) && { label: 'Move', icon: 'move', run: () => move(selected) },
     allow('read') && { label: 'Copy', icon: 'copy', run: () => copy(items) },
     isOne
     && {
@@ -68,6 +73,22 @@ export function actionsFor(items, view) {
     rewind,
   ], [
     allow('delete') && { label: 'Delete', icon: 'delete', shortcut: 'Delete', run: () => trash(items) },
+  ]]);
+}
+
+function mountActions(items) {
+  if (items.some(isDeclined)) {
+    return offered([[
+      items.every(isDeclined) && { label: 'Add to my files', icon: 'restore', run: () => takeBack(items) },
+    ]]);
+  }
+  const mayChange = items.every((item) => mayMove(item) && item.mount.State === 'shown');
+  return offered([[
+    mayChange && items.length === 1 && { label: 'Rename', icon: 'pen', shortcut: 'F2', run: () => rename(items[0]) },
+    mayChange && { label: 'Move', icon: 'move', run: () => move(items) },
+  ], [
+    items.every(({ mount }) => mount.Kind !== 'restricted')
+    && { label: 'Remove from my files', icon: 'remove', shortcut: 'Delete', run: () => decline(items) },
   ]]);
 }
 

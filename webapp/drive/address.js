@@ -9,6 +9,7 @@ import { encodePath } from '../shared/http.js';
  * @property {string} Space
  * @property {string} Path ends in a slash for a folder, and is empty for the top of the space
  * @property {string} [at] the time, if the place is in the past
+ * @property {object} [mount] the group or share that is shown at the place
  */
 
 /** Returns {hash, names, open, show}. `hash` is the address of the view alone, `names` are its decoded parts. */

@@ -10,6 +10,7 @@ import { keyInParent, parentOf } from './address.js';
 import { plainSize } from './crypto/content.js';
 import { isEncrypted, isReadable } from './crypto/keyring.js';
 import { decryptEntries, plainPath, stored } from './encrypted.js';
+import { placeMount } from './mounts.js';
 
 /** @import { Place } from './address.js' */
 
@@ -54,11 +55,13 @@ export function rememberId(item) {
 const request = async (method, item, query) => send(method, fileUrl(await stored(item), query));
 
 /**
- * Whether the server can copy and move between two places. It cannot encrypt or decrypt.
+ * Whether the server can copy and move between two places. It cannot encrypt or decrypt, and a mount stays in its
+ * space.
  * @param {Place} from
  * @param {Place} to
  */
-export const canTransfer = (from, to) => from.Space === to.Space || !(isEncrypted(from) || isEncrypted(to));
+export const canTransfer = (from, to) =>
+  from.Space === to.Space || !(from.mount || isEncrypted(from) || isEncrypted(to));
 
 /**
  * Null if the server makes no thumbnail of this file.
@@ -170,6 +173,10 @@ export const versions = async (file) =>
  * @param {Place} to
  */
 export async function move(item, to) {
+  if (item.mount || to.mount) {
+    await placeMount(item.mount ? item : to, { Folder: `${to.Space}/${parentOf(to).Path}`, Name: nameOf(to) });
+    return to;
+  }
   const moved = await request('POST', item, { move: (await stored(to)).Path, space: to.Space });
   ids.delete(idKey(to));
   rememberId({ ...to, Id: to.Space === item.Space ? ids.get(idKey(item)) : undefined });

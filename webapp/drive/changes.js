@@ -14,6 +14,7 @@ import { account, isReceived, isSame, titleOf } from './account.js';
 import { keyInParent, parentOf } from './address.js';
 import * as api from './api.js';
 import { setFavourite } from './favourites.js';
+import { declineMount, placeMount } from './mounts.js';
 import { moveWarning, publicWarning } from './move-warning.js';
 import { askName, askNewFolder } from './name-dialog.js';
 import { pickFolder } from './picker.js';
@@ -88,6 +89,14 @@ function moveInto(items, folder) {
   return changeEach(items, (item) => api.move(item, into(folder, item)), `moved to ${describe([folder])}`,
     items.every((item) => item.Space === folder.Space) && moveBack);
 }
+
+/** The files of the group or share stay as they are. The name of one whose access has ended becomes free. */
+export function decline(items) {
+  const isReversible = items.every(({ mount }) => mount.State === 'shown');
+  return changeEach(items, declineMount, 'removed from your files', isReversible && takeBack);
+}
+
+export const takeBack = (items) => changeEach(items, (item) => placeMount(item), 'added to your files', decline);
 
 export const addFavourites = (items) => changeEach(items, (item) => setFavourite(item, true), 'added to favourites');
 

@@ -161,7 +161,9 @@ function folderButtons(currentView, uploads) {
     && forFolder('Members', 'people', ({ Space }) => location.assign(`../account/#groups/${Space}`)),
     isEncrypted(folder)
     && forFolder('Encryption', 'key',
-      (current) => openKeys(current, isManager(current) && current.Path === '' && currentView().items.length === 0)),
+      (current) =>
+        openKeys(current,
+          isManager(current) && current.Path === '' && currentView().items.every((item) => item.mount))),
     may('see', folder) && forFolder('Activity', 'clock', openActivity),
     mayRewind(folder) && forFolder('Rewind', 'rewind', openRewind),
     may('add', folder) && may('see', folder) && newButton(currentView),

@@ -10,7 +10,7 @@ import { isFavourite } from './favourites.js';
 import { prefersGrid, rememberLayout } from './layout.js';
 import { openMenu } from './menu.js';
 import { RowWindow } from './row-window.js';
-import { columnTitles, itemRow, showProgress, uploadRow } from './rows.js';
+import { columnTitles, itemRow, noteOf, showProgress, uploadRow } from './rows.js';
 import { sortBy, sorted } from './sorting.js';
 
 const STEPS = { ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10, End: Infinity, Home: -Infinity };
@@ -128,7 +128,7 @@ function rowId(entry) {
     rowWindow.isGrid,
     entry.upload
       ? Boolean(entry.stored)
-      : [entry.ModifiedAt, entry.ETag, entry.Size, entry.Name, entry.Id, isFavourite(entry), view.column.text(entry)],
+      : [entry.ModifiedAt, entry.ETag, entry.Size, entry.Name, entry.Id, isFavourite(entry), noteOf(entry, view)],
   ]);
 }
 

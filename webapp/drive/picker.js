@@ -52,7 +52,7 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
     dialog.show(el('p', { class: 'place' }, 'All files'),
       el('div', { class: 'choices' },
         choices([...topFolders(), ...account.received.filter(isFolder)].filter(takesFiles).filter(isReachable))),
-      !topFolders().every(isReachable)
+      !topFolders().every(isReachable) && !items.some((item) => item.mount)
         && el('p', { class: 'soft' }, 'To bring files into or out of an encrypted space, download and upload them.'),
       buttons(null));
   }

@@ -11,6 +11,7 @@ import { thumbnailUrl } from './api.js';
 import { restore, share } from './changes.js';
 import { isFavourite } from './favourites.js';
 import { allowsGrid } from './layout.js';
+import { mountHash, mountIcon, mountNote } from './mounts.js';
 import { lockTerms } from './object-lock.js';
 import { passage } from './search/passage.js';
 import { order } from './sorting.js';
@@ -49,20 +50,24 @@ export function columnTitles(view, { isGrid, onSort, onSelectAll, onSwitchLayout
   ];
 }
 
+export const noteOf = (item, view) => (item.mount ? mountNote(item) : view.column.text(item));
+
 export function itemRow(item, view, { isGrid, onSelect, onMenu }) {
-  const note = view.column.text(item);
+  const note = noteOf(item, view);
+  const noteIcon = item.mount ? mountIcon : view.column.icon;
   const changed = item.ChangedAt ?? item.ModifiedAt;
   const menuButton = iconButton('more', 'Actions', item.Name, () => onMenu(menuButton));
   menuButton.ariaHasPopup = 'menu';
   return el('div', { role: 'row', draggable: !view.isTrash && !touchScreen.matches && mayMove(item) && 'true' },
     cell('pick', checkbox(`Select: ${item.Name}`, onSelect)),
     nameCell(item, view.isTrash ? item.members && trashHash(item) : hashOf(item), isGrid),
-    cell('note', note ? [view.column.icon && icon(view.column.icon(item)), el('span', { title: note }, note)] : null),
+    cell('note', note ? [noteIcon && icon(noteIcon(item)), el('span', { title: note }, note)] : null),
     cell('size', item.Size >= 0 && bytes(item.Size)),
     cell('changed', changed && el('time', { datetime: changed }, date(changed))),
     cell('actions', view.isTrash
       ? button('Restore', () => restore([item]), '', item.Name)
-      : mayShare(item) && iconButton('link', 'Share', item.Name, () => share(item)), menuButton));
+      : mayShare(item) && iconButton('link', 'Share', item.Name, () => share(item)),
+      item.mount?.State !== 'restricted' && menuButton));
 }
 
 /** `stored` is the item that already has the name of the upload, if there is one. */
@@ -78,7 +83,12 @@ export function showProgress(row, { sent, size, status, cancel }) {
   row.querySelector('progress + span').textContent = status;
 }
 
-const hashOf = (item) => (isFolder(item) ? folderHash(item) : may('read', item) && previewHash(item));
+function hashOf(item) {
+  if (item.mount) {
+    return mountHash(item);
+  }
+  return isFolder(item) ? folderHash(item) : may('read', item) && previewHash(item);
+}
 
 function nameCell(item, href, isGrid = false) {
   const tile = tileOf(item);

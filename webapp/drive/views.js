@@ -15,6 +15,7 @@ import { cursorOf, info, listFolder, listTrash } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { favourites } from './favourites.js';
 import { lockedView } from './locked.js';
+import { isDeclined } from './mounts.js';
 import { recent } from './recent.js';
 import { search } from './search/results.js';
 import { grouped } from './trash-groups.js';
@@ -101,7 +102,7 @@ async function files(accountLoaded, names) {
   return {
     title: titleOf(folder),
     folder,
-    items: listing?.items ?? [],
+    items: [...listing?.items ?? [], ...mountsIn(folder)],
     empty: emptyFolder(folder),
     isStale: listing?.Tag && (async () => (await info(folder)).Tag !== listing.Tag),
     column: columnOf(folder),
@@ -110,6 +111,8 @@ async function files(accountLoaded, names) {
       : audienceOf(folder),
   };
 }
+
+const mountsIn = (folder) => account.mounts.filter((item) => !isDeclined(item) && isSame(parentOf(item), folder));
 
 /** A viewer does not get the shares of the group, so an empty column would say that there are none. */
 function columnOf(folder) {
@@ -174,9 +177,14 @@ function emptyFolder(folder) {
 
 async function received(accountLoaded) {
   await accountLoaded;
+  const declined = account.mounts.filter(isDeclined);
+  const isAccepted = (share) => !declined.some(({ mount }) => mount.Target === keyOf(share));
   return {
     title: 'Shared with me',
-    items: await sharedItems(account.received),
+    items: [
+      ...await sharedItems(account.received.filter(isAccepted)),
+      ...declined.map((item) => ({ ...item, key: item.mount.Target })),
+    ],
     column: SHARED_BY,
     empty: ['people', 'Nothing is shared with you yet', `Others find you by your name: ${account.name}.`],
   };

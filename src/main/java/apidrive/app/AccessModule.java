@@ -30,6 +30,7 @@ import apidrive.api.admin.drive.SecondFactorAdminResource;
 import apidrive.api.admin.drive.ShareAdminResource;
 import apidrive.api.files.ActorResource;
 import apidrive.api.files.FavouritesResource;
+import apidrive.api.files.MountsResource;
 import apidrive.api.files.RecentResource;
 import apidrive.api.files.SearchResource;
 import apidrive.chunk.BlockList;
@@ -235,6 +236,7 @@ final class AccessModule implements AutoCloseable {
                 new RecentResource(authenticator, new RecentFiles(database)),
                 new AcceptedBucketResource(authenticator, new AcceptedBuckets(database)),
                 new FavouritesResource(authenticator, new Favourites(database)),
+                new MountsResource(authenticator, database),
                 policy.resource(),
                 new LdapResource(new LdapSetup(database, new Providers(database, masterKey), guesses, clock)),
                 new AccountAdminResource(accounts, new AccountLock(database), new Members(database), passwords, spaces,

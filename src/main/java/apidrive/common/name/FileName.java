@@ -92,6 +92,11 @@ public final class FileName {
         return start.substring(0, text.position()) + end;
     }
 
+    /** The desktop sync app 3.7 drops a byte order mark from the start of a local name, and then fails every sync. */
+    public static String withSafeStart(String name) {
+        return name.startsWith("\uFEFF") ? "_" + name : name;
+    }
+
     private static boolean isDots(String name) {
         return name.equals(".") || name.equals("..");
     }

@@ -79,7 +79,7 @@ class DeparturesTest {
         assertThat(heir.read(files + "old")).isEqualTo("deleted");
         assertThat(heir.read(files + "?activity")).contains("\"write\"");
         assertThat(heir.read("/api/drive/shares")).contains("\"Path\":\"work/\",\"Kind\":\"link\"");
-        assertThat(ada.list("", "oc:permissions")).containsEntry(tom.name() + " (group)/", "RGCK");
+        assertThat(ada.list("", "oc:permissions")).containsEntry("Files of " + tom.name() + "/", "RGDNVCK");
         assertThat(List.of(tom.browser(), tom.client())).allMatch(one -> one.get(files + "old").status() == 401);
         assertThat(listed(tom).get("IsGroup", Boolean.class)).contains(true);
     }

@@ -54,7 +54,7 @@ class ForgottenPasswordIT {
             List<TestClient> devices = people.stream().map(person -> stranger.basic(appPassword(person))).toList();
             String bucket = s3.newBucket();
             SyncedComputer laptop = new SyncedComputer(node, home, "colleague", appPassword(colleague));
-            Path folder = laptop.sync().resolve("sales (group)");
+            Path folder = laptop.sync().resolve("sales");
             assertThat(folder.toFile().list()).hasSize(OFFERS);
 
             reset(founder, "maria").put(FILES + "sales/question", "from the manager").is(201);

@@ -221,7 +221,7 @@ class GroupsTest {
     @Test
     void a_sync_app_learns_of_a_new_role_in_every_folder() {
         editor.browser().write(FILES + team + "/a/b/c", "text");
-        String deep = team + " (group)/a/b/";
+        String deep = team + "/a/b/";
         List<String> tags = List.of(editor.property("", "d:getetag"), editor.property(deep, "d:getetag"));
         assertThat(editor.property(deep, "oc:permissions")).isEqualTo("RGDNVCK");
 

@@ -52,6 +52,8 @@ class FileAnswersTest {
                 web.get("/api/drive/actors"), web.get("/api/drive/actors/ada"),
                 web.get("/api/drive/favourites"), web.get("/api/drive/favourites/ids"),
                 web.put("/api/drive/favourites/1", ""), web.delete("/api/drive/favourites/1"),
+                web.get("/api/drive/mounts"), web.json("PUT", "/api/drive/mounts/1", "Name", "other"),
+                web.delete("/api/drive/mounts/1"),
                 call("HEAD", "a/b", null), call("HEAD", "a/", null), call("HEAD", "none", null),
                 call("HEAD", "a/b", null, "If-None-Match", tag),
                 call("POST", "a/b?copy=a/copy", null), call("POST", "a/b?copy=a/copy", null),

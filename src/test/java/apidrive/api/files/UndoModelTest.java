@@ -203,8 +203,7 @@ class UndoModelTest {
         byte[] body = new byte[method.equals("PUT") ? 1 + lastSize++ % 4_000 : 0];
         TestClient app = TestClient.of(node).basic(person.password());
         switch (protocol) {
-            case SYNC -> byWebDav(app, "/remote.php/dav/files/" + person.name() + "/", method, mounted(path),
-                    mounted(to), body);
+            case SYNC -> byWebDav(app, "/remote.php/dav/files/" + person.name() + "/", method, path, to, body);
             case WEBDAV -> byWebDav(app, "/dav/", method, path, to, body);
             case S3 -> byS3(person.s3(), method, path, to, body);
             case BROWSER -> byApi(person.account().person(), method, encoded(path), encoded(to), body);
@@ -213,10 +212,6 @@ class UndoModelTest {
 
     private static String encoded(String path) {
         return path.replace(" ", "%20");
-    }
-
-    private static String mounted(String path) {
-        return path.replaceFirst("/", " (group)/");
     }
 
     private void byWebDav(TestClient app, String root, String method, String path, String to, byte[] body) {

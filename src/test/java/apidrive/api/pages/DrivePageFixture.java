@@ -28,12 +28,12 @@ abstract class DrivePageFixture extends PageFixture {
         mara = invite(administrator, "mara");
         jonas = invite(administrator, "jonas");
         administrator.json("POST", "/api/admin/accounts", "Name", "family", "IsGroup", true);
-        administrator.status("PUT", "/api/admin/accounts/family/members/mara");
         browser.size(1280, 900);
         browser.open(node.uri("/account/"));
         signIn();
         browser.awaitText("Upload your first files");
         browser.screenshot("drive-empty");
+        administrator.status("PUT", "/api/admin/accounts/family/members/mara");
     }
 
     @AfterEach

@@ -146,6 +146,7 @@ class RightsTableTest {
             session | DELETE account/accepted-buckets/{name}
             account | GET account/spaces/{name}, GET account/uploads, DELETE account/uploads/{id}
             account | GET favourites, GET favourites/ids, PUT favourites/{id}, DELETE favourites/{id}
+            account | GET mounts, PUT mounts/{id}, DELETE mounts/{id}
             account | GET actors, GET actors/{actor}
             account | GET recent, GET encryption, GET encryption/spaces/{name}/members
             session | POST encryption/key, PUT encryption/key, DELETE encryption/key

@@ -16,10 +16,11 @@ import apidrive.api.sync.UserRoutes;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Right;
 import apidrive.directory.base.right.Rights;
+import apidrive.directory.features.mount.Mount;
+import apidrive.directory.features.mount.MountTarget;
 import apidrive.directory.files.log.FolderTotal;
 import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.protocols.dav.Resources;
-import apidrive.directory.protocols.sync.Mount;
 import apidrive.directory.protocols.sync.PersonalTree;
 import apidrive.directory.protocols.sync.TreeEntry;
 import apidrive.http.HttpDate;
@@ -53,7 +54,8 @@ public final class FileProperties implements PropertySource {
                 always("oc:owner-display-name", entry -> entry.resource().path().space()),
                 ofFile(Checksums.PROPERTY, Checksums::property),
                 ofFile("nc:upload_time", version -> version.storedAt().getEpochSecond()),
-                always("nc:mount-type", FileProperties::mountType));
+                always("nc:mount-type", FileProperties::mountType),
+                always("nc:is-mount-root", entry -> entry.mount().isPresent()));
     }
 
     /**
@@ -76,11 +78,13 @@ public final class FileProperties implements PropertySource {
      */
     private static String permissions(TreeEntry entry, Caller caller) {
         Rights rights = entry.resource().rights();
-        boolean mayDelete = rights.has(Right.DELETE) && !entry.isFixed();
-        boolean mayRename = rights.has(Right.CHANGE) && !entry.isFixed();
-        return letters("S", entry.kind() == Mount.Kind.SHARE) + letters("R", entry.mayShare(caller))
+        boolean isTop = entry.path().isEmpty();
+        boolean mayDelete = entry.mount().map(Mount::mayDecline).orElse(rights.has(Right.DELETE) && !isTop);
+        boolean mayRename = entry.mount().map(Mount::mayMove).orElse(rights.has(Right.CHANGE) && !isTop);
+        boolean mayMove = entry.mount().map(Mount::mayMove).orElse(mayRename && mayDelete && rights.has(Right.READ));
+        return letters("S", entry.kind() == MountTarget.Kind.SHARE) + letters("R", entry.mayShare(caller))
                 + letters("G", rights.has(Right.READ)) + letters("D", mayDelete) + letters("N", mayRename)
-                + letters("V", mayRename && mayDelete && rights.has(Right.READ))
+                + letters("V", mayMove)
                 + (entry.isFolder() ? letters("CK", rights.has(Right.ADD)) : letters("W", rights.has(Right.CHANGE)));
     }
 

@@ -1,10 +1,12 @@
 package apidrive.api.sync.files;
 
+import static apidrive.common.problem.Problem.FILE_EXISTS;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 import apidrive.api.dav.Checksums;
 import apidrive.api.dav.DavMethods;
@@ -14,7 +16,10 @@ import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
 import apidrive.common.sql.Database;
 import apidrive.common.tree.Label;
+import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Right;
+import apidrive.directory.features.mount.Mount;
+import apidrive.directory.features.mount.MountChanges;
 import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.protocols.sync.TreeEntry;
 import apidrive.http.Answer;
@@ -66,8 +71,8 @@ public record TreeRoutes(Database database, DavMethods dav, Listings listings, D
             case "GET", "HEAD" -> download(request, request.tree().get(path));
             case "PUT" -> dav.answer(upload(dav, request, path));
             case "MKCOL" -> change(request, path).with("OC-FileId", request.tree().get(path).resource().id());
-            case "DELETE" -> change(request, requireMovable(request, path));
-            case "MOVE" -> transfer(request, requireMovable(request, path));
+            case "DELETE" -> delete(request, path);
+            case "MOVE" -> move(request, path);
             case "COPY" -> transfer(request, path);
             case "PROPPATCH" -> dav.proppatch(davRequest(request, path), all -> favourites.patch(request, path, all));
             case "REPORT" -> favourites.report(request, path);
@@ -79,7 +84,7 @@ public record TreeRoutes(Database database, DavMethods dav, Listings listings, D
     static DavRequest upload(DavMethods dav, TreeRequest request, String path) {
         DavRequest upload = dav.request(request.http(), request.tree().caller(), request.urls(),
                 request.tree().resolve(path));
-        if ("1".equals(request.http().getHeader("X-NC-WebDAV-Auto-Mkcol")) && !request.tree().isFixed(path)) {
+        if ("1".equals(request.http().getHeader("X-NC-WebDAV-Auto-Mkcol")) && !isFixed(request, path)) {
             upload.drive().createFolder(upload.path().parent());
         }
         return upload;
@@ -101,13 +106,39 @@ public record TreeRoutes(Database database, DavMethods dav, Listings listings, D
                 .without(Label.CONTENT_ENCODING);
     }
 
+    /** Deleting a mount declines it, and leaves its files alone. */
+    private Answer delete(TreeRequest request, String path) throws IOException {
+        Optional<Mount> mount = request.tree().mountAt(requireBelowTop(path));
+        if (mount.isEmpty()) {
+            return change(request, path);
+        }
+        new MountChanges(database, request.tree().caller()).decline(mount.get().id());
+        return Answer.of(204);
+    }
+
+    /** Moving a mount changes only where the person finds it, and never replaces anything. */
+    private Answer move(TreeRequest request, String path) throws IOException {
+        Optional<Mount> mount = request.tree().mountAt(requireBelowTop(path));
+        if (mount.isEmpty()) {
+            return transfer(request, path);
+        }
+        String destination = request.urls().destinationText(request.http());
+        if (isFixed(request, destination)) {
+            throw FILE_EXISTS.because("'" + destination + "' exists already");
+        }
+        FilePath to = request.tree().resolve(destination);
+        new MountChanges(database, request.tree().caller())
+                .place(mount.get().id(), Optional.of(to.parent()), Optional.of(to.name()));
+        return Answer.of(201).with("OC-FileId", mount.get().id());
+    }
+
     /**
      * Unlike in RFC 4918 §10.6, a destination is replaced only if the request says so. The desktop app never does, and
      * does not expect that another client has just taken the name.
      */
     private Answer transfer(TreeRequest request, String path) throws IOException {
         String destination = request.urls().destinationText(request.http());
-        if (request.tree().isFixed(destination) && request.tree().resolve(destination).isFolder()) {
+        if (isFixed(request, destination) && request.tree().resolve(destination).isFolder()) {
             throw FORBIDDEN.because("'" + destination + "' belongs to a group or was shared, and cannot be replaced");
         }
         HttpServletRequest careful = new HttpServletRequestWrapper(request.http()) {
@@ -128,10 +159,14 @@ public record TreeRoutes(Database database, DavMethods dav, Listings listings, D
         return dav.request(request.http(), request.tree().caller(), request.urls(), request.tree().resolve(path));
     }
 
-    private static String requireMovable(TreeRequest request, String path) {
-        if (request.tree().isFixed(path)) {
-            throw FORBIDDEN.because("your top folder, the folder of a group, and what was shared with you cannot be "
-                    + "deleted, renamed or moved here; to stop syncing one, uncheck it in the app's settings");
+    /** Whether a path is the top of the tree, of a group or of a share. */
+    private static boolean isFixed(TreeRequest request, String path) {
+        return path.isEmpty() || request.tree().mountAt(path).isPresent();
+    }
+
+    private static String requireBelowTop(String path) {
+        if (path.isEmpty()) {
+            throw FORBIDDEN.because("your top folder cannot be deleted, renamed or moved");
         }
         return path;
     }

@@ -18,7 +18,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import apidrive.api.dav.Checksums;
 import apidrive.api.dav.DavMethods;
@@ -38,7 +37,6 @@ import apidrive.directory.base.right.Caller;
 import apidrive.directory.files.version.Precondition;
 import apidrive.directory.protocols.multipart.Multipart;
 import apidrive.directory.protocols.multipart.Multiparts;
-import apidrive.directory.protocols.sync.Mount;
 import apidrive.directory.protocols.sync.NamedPart;
 import apidrive.directory.protocols.sync.PersonalTree;
 import apidrive.directory.protocols.sync.SyncUploads;
@@ -54,6 +52,7 @@ import apidrive.http.RequestScope;
 import apidrive.http.UploadRequest;
 import apidrive.http.route.Route;
 import apidrive.object.read.RangeReader;
+import com.google.common.collect.Iterables;
 
 /**
  * Uploads in parts, which the apps call chunks. MKCOL starts one, PUT adds a part to it, PROPFIND lists the parts that
@@ -114,6 +113,13 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
         }
         UploadRequest.requireUnencoded(request.http());
         PutBody body = PutBody.of(request.http());
+        boolean isFileKnown = request.http().getHeader("Destination") != null;
+        return putPart(request, isFileKnown ? upload
+                : uploads.makeRoom(upload, part, body.length(), possibleFiles(request), caller), part, body);
+    }
+
+    private Answer putPart(TreeRequest request, Multipart upload, String part, PutBody body) throws IOException {
+        Caller caller = request.tree().caller();
         Drive drive = drives.of(caller, request.http());
         String space = upload.key().space();
         long room = drive.needsEarlyCheck(space, body.length()) ? uploads.room(upload, part, caller) : Long.MAX_VALUE;
@@ -131,15 +137,13 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
         return Answer.of(201);
     }
 
-    /** Older apps name the file only at the end. It may be for a group that has more room than the person. */
-    private static List<FilePath> possibleFiles(TreeRequest request) {
+    /** Older apps name the file only at the end. Until then, the parts wait in a place of the tree that has room. */
+    private static Iterable<FilePath> possibleFiles(TreeRequest request) {
         PersonalTree tree = request.tree();
         if (request.http().getHeader("Destination") != null) {
             return List.of(tree.resolve(request.urls().destinationText(request.http())));
         }
-        Stream<FilePath> groups = tree.mountsByName().values().stream()
-                .filter(mount -> mount.kind() == Mount.Kind.GROUP).map(mount -> FilePath.parse(mount.space(), ""));
-        return Stream.concat(Stream.of(tree.resolve("")), groups).map(top -> top.child(UNKNOWN_FILE)).toList();
+        return Iterables.transform(tree.writableTops(), top -> top.isFolder() ? top.child(UNKNOWN_FILE) : top);
     }
 
     private Answer list(TreeRequest request, String name) throws IOException {

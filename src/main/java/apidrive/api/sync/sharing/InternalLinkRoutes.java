@@ -46,7 +46,7 @@ public record InternalLinkRoutes(Database database) implements SyncRoutes {
         if (entry.isFolder()) {
             return folder(path);
         }
-        return entry.isFixed() ? "received" : folder(path.parent()) + "?show=" + FileUrl.encoded(path.key());
+        return entry.mount().isPresent() ? "received" : folder(path.parent()) + "?show=" + FileUrl.encoded(path.key());
     }
 
     private static String folder(FilePath path) {

@@ -288,11 +288,14 @@ public final class Change {
                 caller.uploader(path) == null ? rights : Rights.ALL, found.grants());
     }
 
-    /** Creates the entries of a path that are missing. Checks WebDAV locks, but no rights. */
+    /** Creates the entries of a path that are missing. Checks WebDAV locks and mounts, but no rights. */
     EntryPath createEntries(LockedPath target) throws SQLException {
         FilePath path = target.path();
         List<Long> entries = new ArrayList<>(target.found().entries());
         requireUnlocked(target, path.first(entries.size() - 1));
+        if (target.isMountName()) {
+            throw takenByMount(path.first(entries.size()));
+        }
         PendingRows created = new PendingRows(target.found().space());
         for (long entry : target.newEntries()) {
             FilePath next = path.first(entries.size());
@@ -351,12 +354,16 @@ public final class Change {
 
     /**
      * Returns the destination folder of a move or copy, creating it if necessary. The caller needs the SEE right
-     * there, because the outcome reveals whether the name is in use.
+     * there, because the outcome reveals whether the name is in use. Throws FILE_EXISTS if a mount has the name.
      */
     public Found destinationFolder(FilePath path) throws SQLException {
         PathLookup.find(connection(), path, caller).require(Right.SEE);
         encryption.requireNames(path);
-        return folder(path.parent());
+        Found folder = folder(path.parent());
+        if (EntryRows.isMountName(connection(), folder, path.name())) {
+            throw takenByMount(path);
+        }
+        return folder;
     }
 
     /** Throws FILE_EXISTS if {@code path}, which is in {@code folder}, exists. Also throws FILE_LOCKED. */
@@ -370,6 +377,11 @@ public final class Change {
     Optional<FileVersion> current(int space, EntryRows.Locked entry, String name) throws SQLException {
         return entry.version().isEmpty() ? Optional.empty()
                 : FileRows.find(connection(), space, entry.entry(), entry.version().get(), name);
+    }
+
+    private static RuntimeException takenByMount(FilePath path) {
+        return FILE_EXISTS.because("'" + path.name() + "' is the name of a group, a share or a restricted folder "
+                + "there; choose another name, or rename or remove that one in the browser");
     }
 
     public static RuntimeException exists(FilePath path) {

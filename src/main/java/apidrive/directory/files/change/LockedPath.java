@@ -35,9 +35,11 @@ import apidrive.directory.files.version.FileVersion;
  * @param hasOlderVersions whether the file has more than its current version
  * @param hasAcl           whether the current version has an S3 ACL
  * @param wasRenamed       whether a file of this name has just got a temporary one, so that a write may be a save
+ * @param isMountName      whether a mount has the first name of the path that does not exist
  */
 public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule encryption,
-        boolean isManager, boolean leavesNoHistory, boolean hasOlderVersions, boolean hasAcl, boolean wasRenamed) {
+        boolean isManager, boolean leavesNoHistory, boolean hasOlderVersions, boolean hasAcl, boolean wasRenamed,
+        boolean isMountName) {
     private static final String LOCK = """
             SELECT %s, owner.*,
                    ARRAY(SELECT nextval('directory.entry_entry_seq') FROM unnest(missing_keys)) AS new_entries,
@@ -50,7 +52,9 @@ public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule 
                    (SELECT true FROM directory.object_acl WHERE space = found.space AND bucket = entries[2]
                        AND entry = last AND version = file_version) AS has_acl,
                    (SELECT true FROM directory.place WHERE parent = last AND space = found.space
-                       AND key = missing_keys[1] AND is_backup AND until > ? LIMIT 1) AS was_renamed
+                       AND key = missing_keys[1] AND is_backup AND until > ? LIMIT 1) AS was_renamed,
+                   (SELECT true FROM directory.mount WHERE space = found.space AND name = rtrim(missing_keys[1], '/')
+                       AND COALESCE(parent, entries[1]) = last AND NOT is_declined LIMIT 1) AS is_mount_name
               FROM %s
              CROSS JOIN LATERAL (SELECT entries[cardinality(entries)]) AS deepest (last)
               LEFT JOIN LATERAL (SELECT key_id, s3_history,
@@ -81,7 +85,8 @@ public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule 
         return new LockedPath(state, Sql.list(row, "new_entries", Long.class),
                 EncryptionRule.of(row.getBytes("key_id")),
                 row.getBoolean("is_manager") && !caller.limit().isLimited(), row.getBoolean("leaves_no_history"),
-                row.getBoolean("has_older_versions"), row.getBoolean("has_acl"), row.getBoolean("was_renamed"));
+                row.getBoolean("has_older_versions"), row.getBoolean("has_acl"), row.getBoolean("was_renamed"),
+                row.getBoolean("is_mount_name"));
     }
 
     /** A caller without any right is refused after one statement, so the time does not reveal that a file exists. */

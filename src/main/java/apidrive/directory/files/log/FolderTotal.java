@@ -11,6 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param tag   changes with the folder and with anything below it
  */
 public record FolderTotal(long bytes, long files, long tag) {
+    public static final FolderTotal EMPTY = new FolderTotal(0, 0, 0);
     /** Adds the columns that {@link #of} reads to the rows of {@code entry} that are named {@code page}. */
     public static final String JOIN = """
             LEFT JOIN LATERAL (SELECT bytes AS total_bytes, files AS total_files, tag AS total_tag FROM directory.total

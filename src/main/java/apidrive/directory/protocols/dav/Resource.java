@@ -31,6 +31,11 @@ public record Resource(FilePath path, long id, Rights rights, Instant createdAt,
         return version.map(FileVersion::modifiedAt).orElse(createdAt);
     }
 
+    public Resource withTotal(FolderTotal other) {
+        return new Resource(path, id, rights, createdAt, version, properties, locks, Optional.of(other), isCurrent,
+                isBesideFile);
+    }
+
     /** The {@linkplain PageLimit#bytes(String) bytes} of the name, the properties and the locks. */
     int textBytes() {
         return PageLimit.bytes(path.key() + properties) + 2 * properties.size() * PageLimit.STRING_BYTES

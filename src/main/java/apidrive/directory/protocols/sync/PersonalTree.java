@@ -5,7 +5,8 @@ import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.io.IOException;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,16 +20,19 @@ import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Right;
 import apidrive.directory.base.right.Rights;
+import apidrive.directory.features.mount.Mount;
+import apidrive.directory.features.mount.MountTarget;
 import apidrive.directory.features.search.TreeQuery;
 import apidrive.directory.files.log.FolderTotal;
 import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.protocols.dav.Resource;
 import apidrive.directory.protocols.dav.Resources;
+import com.google.common.collect.Iterables;
 
 /**
- * The one tree that a sync app shows to a person: their own space, with a folder at its top for each group, and a file
- * or folder for each share. Encrypted spaces are left out. For a credential that is limited to a folder, the tree is
- * that folder. Paths in the tree are those of {@link TreeEntry}, but that of a folder may lack its slash.
+ * The one tree that a sync app shows to a person: their own space, with a {@link Mount} for each group and share.
+ * Encrypted spaces are left out. For a credential that is limited to a folder, the tree is that folder. Paths in the
+ * tree are those of {@link TreeEntry}, but that of a folder may lack its slash.
  *
  * <p>For one request; not thread-safe. Methods throw MALFORMED for an invalid path.
  */
@@ -62,9 +66,9 @@ public final class PersonalTree {
         return layout.place(path).path();
     }
 
-    /** Whether the path {@linkplain TreeEntry#isFixed is fixed}. */
-    public boolean isFixed(String path) {
-        return layout.place(path).isFixed();
+    /** Returns the mount that a path names; empty for other paths, also below a mount. */
+    public Optional<Mount> mountAt(String path) {
+        return layout.place(path).mount();
     }
 
     /**
@@ -73,7 +77,7 @@ public final class PersonalTree {
      */
     public TreeEntry get(String path) {
         if (layout.isWholeTree(path)) {
-            return new TreeEntry("", wholeTree(), Mount.Kind.OWN, true);
+            return new TreeEntry("", wholeTree(), MountTarget.Kind.OWN, Optional.empty());
         }
         TreeLayout.Place place = layout.place(path);
         Resource resource = resources.findWithTotal(place.path(), caller)
@@ -81,7 +85,10 @@ public final class PersonalTree {
                         : resources.findWithTotal(place.path().asFolder(), caller))
                 .orElseThrow(() -> FILE_NOT_FOUND.because("there is no file or folder '" + path + "'"));
         boolean lacksSlash = resource.path().isFolder() && !path.isEmpty() && !path.endsWith("/");
-        return new TreeEntry(lacksSlash ? path + "/" : path, resource, place.kind(), place.isFixed());
+        if (layout.mountsIfNeeded().filter(mounts -> mounts.hasAnyBelow(resource.path())).isPresent()) {
+            layout.reloadWithCurrentTotals();
+        }
+        return entry(lacksSlash ? path + "/" : path, resource, place.kind(), place.mount());
     }
 
     /** Returns the file or folder with this {@link Resource#id}; empty if the tree has none. */
@@ -92,12 +99,11 @@ public final class PersonalTree {
 
     /** Returns the entry for a file or folder that the caller may see; empty if it is outside the tree. */
     public Optional<TreeEntry> entry(Resource resource) {
-        return pathOf(resource.path()).map(path -> {
-            String[] firstAndRest = path.split("/", 2);
-            Mount mount = mountsByName().get(firstAndRest[0]);
-            return mount == null ? new TreeEntry(path, resource, Mount.Kind.OWN, path.isEmpty())
-                    : new TreeEntry(path, resource, mount.kind(), mount.entry() == resource.id());
-        });
+        if (layout.top().contains(resource.path())) {
+            return pathOf(resource.path()).map(path -> entry(path, resource, MountTarget.Kind.OWN, Optional.empty()));
+        }
+        return layout.find(resource.path()).map(found -> entry(found.path(), resource, found.target().kind(),
+                Optional.of(found.mount()).filter(mount -> mount.id() == resource.id())));
     }
 
     /** Returns the path in the tree for a path on the drive; empty if it is outside the tree. Checks no rights. */
@@ -105,9 +111,16 @@ public final class PersonalTree {
         return layout.pathOf(path);
     }
 
-    /** Returns the groups and shares of the tree, by their names at its top. */
-    public Map<String, Mount> mountsByName() {
-        return layout.mountsByName();
+    /**
+     * Returns the top of the tree, and then the groups and the shares to which the caller may write. Each is looked up
+     * only when it is needed.
+     */
+    public Iterable<FilePath> writableTops() {
+        Iterable<FilePath> writable = () -> mounted().sorted(Comparator.comparing(MountTarget::kind))
+                .flatMap(target -> findById(target.entry()).stream()).map(TreeEntry::resource)
+                .filter(top -> top.rights().has(top.path().isFolder() ? Right.ADD : Right.CHANGE))
+                .map(Resource::path).iterator();
+        return Iterables.concat(List.of(layout.top()), writable);
     }
 
     /**
@@ -143,11 +156,9 @@ public final class PersonalTree {
         boolean isWholeTree = layout.isWholeTree(folder.path());
         if (!isWholeTree || !layout.mounts().own().isEncrypted()) {
             resources.forEachChild(folder.resource(), caller, limit, child -> visitor.visit(
-                    new TreeEntry(folder.path() + TreeLayout.keyOf(child), child, folder.kind(), false)));
+                    entry(folder.path() + TreeLayout.keyOf(child), child, folder.kind(), Optional.empty())));
         }
-        if (isWholeTree) {
-            forEachMount(visitor);
-        }
+        forEachMount(folder, visitor);
         if (fingerprint != null && !fingerprint.equals(new DataFingerprint(database).current())) {
             throw DIRECTORY_UNAVAILABLE.because("the directory was restored during this listing; ask again");
         }
@@ -167,21 +178,20 @@ public final class PersonalTree {
     /** Returns where a search below a path of the tree begins. Throws FILE_NOT_FOUND and FORBIDDEN. */
     public List<TreeQuery.Top> tops(String path) {
         if (layout.isWholeTree(path)) {
-            return Stream.concat(Stream.of(layout.mounts().own()), mountsByName().values().stream())
-                    .filter(mount -> !mount.isEncrypted())
-                    .map(mount -> new TreeQuery.Top(mount.space(), mount.entry())).toList();
+            return all().map(PersonalTree::topOf).toList();
         }
         Resource found = get(path).resource();
         if (found.path().isFolder() && found.total().isEmpty()) {
             throw FORBIDDEN.because("you may not list '" + path + "'");
         }
-        return List.of(new TreeQuery.Top(found.path().space(), found.id()));
+        Stream<MountTarget> inside = layout.mountsIfNeeded().stream().flatMap(mounts -> mounts.below(found.path()));
+        return Stream.concat(Stream.of(new TreeQuery.Top(found.path().space(), found.id())),
+                inside.map(PersonalTree::topOf)).toList();
     }
 
     /** Returns the names of the own space and of the groups, except those that are encrypted. */
     public List<String> spaces() {
-        return Stream.concat(Stream.of(layout.mounts().own()), layout.mounts().byName().values().stream())
-                .filter(mount -> mount.kind() != Mount.Kind.SHARE && !mount.isEncrypted()).map(Mount::space).toList();
+        return all().filter(target -> target.kind() != MountTarget.Kind.SHARE).map(MountTarget::space).toList();
     }
 
     /** Returns the quota that a folder counts against; empty if there is none, or the person may not know it. */
@@ -189,15 +199,36 @@ public final class PersonalTree {
         return resources.quota(space, caller);
     }
 
+    /** Returns the own space and what is mounted, except what is encrypted. */
+    private Stream<MountTarget> all() {
+        return Stream.concat(Stream.of(layout.mounts().own()).filter(own -> !own.isEncrypted()), mounted());
+    }
+
+    private Stream<MountTarget> mounted() {
+        return layout.allMounts().stream().map(mount -> mount.target().orElseThrow());
+    }
+
+    private static TreeQuery.Top topOf(MountTarget target) {
+        return new TreeQuery.Top(target.space(), target.entry());
+    }
+
+    /** The total of a folder includes the mounts below it, so that an app looks there when one has changed. */
+    private TreeEntry entry(String path, Resource resource, MountTarget.Kind kind, Optional<Mount> mount) {
+        Optional<FolderTotal> total = layout.mountsIfNeeded()
+                .flatMap(mounts -> resource.total().map(own -> mounts.addTo(resource.path(), own)));
+        return new TreeEntry(path, total.map(resource::withTotal).orElse(resource), kind, mount);
+    }
+
     /** Leaves out a share that has ended meanwhile. A failure would let any account stop the sync of another. */
-    private void forEachMount(Visitor visitor) throws IOException {
-        Map<TreeQuery.Top, String> waiting = new HashMap<>();
-        mountsByName().forEach((name, mount) -> waiting.put(new TreeQuery.Top(mount.space(), mount.entry()), name));
-        resources.forEachById(mountsByName().values().stream().map(Mount::entry).toList(), caller, found -> {
-            String name = waiting.remove(new TreeQuery.Top(found.path().space(), found.id()));
-            if (name != null) {
-                visitor.visit(new TreeEntry(name + (found.path().isFolder() ? "/" : ""), found,
-                        mountsByName().get(name).kind(), true));
+    private void forEachMount(TreeEntry folder, Visitor visitor) throws IOException {
+        Map<TreeQuery.Top, Mount> waiting = new LinkedHashMap<>();
+        layout.mountsIfNeeded().ifPresent(mounts -> mounts.in(folder.resource().path()).values()
+                .forEach(mount -> waiting.put(topOf(mount.target().orElseThrow()), mount)));
+        resources.forEachById(waiting.values().stream().map(Mount::id).toList(), caller, found -> {
+            Mount mount = waiting.remove(new TreeQuery.Top(found.path().space(), found.id()));
+            if (mount != null) {
+                visitor.visit(entry(folder.path() + mount.key(), found, mount.target().orElseThrow().kind(),
+                        Optional.of(mount)));
             }
         });
         if (!waiting.isEmpty()) {
@@ -211,11 +242,12 @@ public final class PersonalTree {
     }
 
     private Resource wholeTree() {
-        Mounts mounts = layout.reloadWithCurrentTotals();
-        Mount own = mounts.own();
+        MountedFolders mounts = layout.reloadWithCurrentTotals();
+        MountTarget own = mounts.own();
         Rights rights = own.isEncrypted() ? new Rights(Set.of(Right.READ))
                 : caller.limit().within(layout.top(), List.of(own.entry()), Rights.ALL);
-        FolderTotal total = mounts.total();
+        FolderTotal total = mounts.addTo(layout.top(), own.isEncrypted() ? FolderTotal.EMPTY : own.total())
+                .withNewTagUnless(mounts.isCurrent());
         return new Resource(layout.top(), own.entry(), rights, own.createdAt(), Optional.empty(), Map.of(), List.of(),
                 Optional.of(total), mounts.isCurrent(), false);
     }

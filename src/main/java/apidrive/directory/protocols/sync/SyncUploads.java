@@ -46,8 +46,8 @@ public record SyncUploads(Directory directory, Database database) {
      * Starts an upload; returns false if it exists. Its parts count against the space of the first of {@code files}
      * that has room for {@code length} bytes. Throws FORBIDDEN and QUOTA_EXCEEDED.
      */
-    public boolean start(String name, List<FilePath> files, long length, Caller caller) {
-        FilePath file = database.inSnapshot(connection -> firstWithRoom(connection, files, length, caller));
+    public boolean start(String name, Iterable<FilePath> files, long length, Caller caller) {
+        FilePath file = firstWithRoom(files, length, caller);
         UUID id = id(name, caller);
         if (find(name, caller).isPresent()) {
             return false;
@@ -95,6 +95,19 @@ public record SyncUploads(Directory directory, Database database) {
             int number = SyncUploadRows.number(connection, upload, part);
             return room == Long.MAX_VALUE ? room : room - PartRows.sizeOfOthers(connection, upload, number);
         });
+    }
+
+    /**
+     * Returns an upload whose file is not known yet, after moving it to the first of {@code files} that has room if a
+     * part of {@code length} bytes does not fit where it is. Throws QUOTA_EXCEEDED.
+     */
+    public Multipart makeRoom(Multipart upload, String part, long length, Iterable<FilePath> files, Caller caller) {
+        if (room(upload, part, caller) >= length) {
+            return upload;
+        }
+        long others = database.autocommit(connection ->
+                PartRows.sizeOfOthers(connection, upload, SyncUploadRows.number(connection, upload, part)));
+        return moveTo(firstWithRoom(files, others + length, caller), upload, caller);
     }
 
     /** Like {@link #room}, for a part that is {@linkplain #append appended}. Throws OFFSET_MISMATCH. */
@@ -202,10 +215,11 @@ public record SyncUploads(Directory directory, Database database) {
         }
     }
 
-    private static FilePath firstWithRoom(Connection connection, List<FilePath> files, long length, Caller caller)
-            throws SQLException {
+    private FilePath firstWithRoom(Iterable<FilePath> files, long length, Caller caller) {
         for (FilePath file : files) {
-            if (RemainingQuota.forFile(connection, requireWritable(connection, file, caller)) >= length) {
+            long room = database.inSnapshot(connection ->
+                    RemainingQuota.forFile(connection, requireWritable(connection, file, caller)));
+            if (room >= length) {
                 return file;
             }
         }

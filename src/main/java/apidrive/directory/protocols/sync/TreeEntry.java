@@ -1,19 +1,22 @@
 package apidrive.directory.protocols.sync;
 
 import java.time.Instant;
+import java.util.Optional;
 
 import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.mount.Mount;
+import apidrive.directory.features.mount.MountTarget;
 import apidrive.directory.protocols.dav.Resource;
 import com.google.common.collect.Comparators;
 
 /**
  * A file or folder in a {@link PersonalTree}.
  *
- * @param path    below the top of the tree, without a slash at its start; that of a folder ends in one, or is empty
- * @param kind    why the person has it
- * @param isFixed whether it is the top of the tree, of a group or of a share, which cannot be moved or deleted there
+ * @param path  below the top of the tree, without a slash at its start; that of a folder ends in one, or is empty
+ * @param kind  why the person has it
+ * @param mount present if it is the top of a group or of a share
  */
-public record TreeEntry(String path, Resource resource, Mount.Kind kind, boolean isFixed) {
+public record TreeEntry(String path, Resource resource, MountTarget.Kind kind, Optional<Mount> mount) {
     /** The desktop app refuses to download a file from an earlier or later time. */
     private static final Instant EARLIEST = Instant.ofEpochSecond(1);
     private static final Instant LATEST = Instant.ofEpochSecond(0xFFFF_FFFEL);  // in the year 2106
@@ -24,7 +27,7 @@ public record TreeEntry(String path, Resource resource, Mount.Kind kind, boolean
 
     /** Whether the person whose tree this is may share it. */
     public boolean mayShare(Caller caller) {
-        return (kind == Mount.Kind.OWN || kind == Mount.Kind.GROUP) && !caller.limit().isLimited();
+        return (kind == MountTarget.Kind.OWN || kind == MountTarget.Kind.GROUP) && !caller.limit().isLimited();
     }
 
     /** The last name of the path; empty for the top. */

@@ -28,7 +28,7 @@ import org.openqa.selenium.Keys;
 
 /** From the alert to clean folders, with two real sync apps and a real browser. Needs nextcloud-desktop-cmd. */
 class RansomwareIT {
-    private static final String GROUP = "sales (group)";
+    private static final String GROUP = "sales";
     private static final String LAPTOP = "ada-laptop (Linux)";
     private static final int FILES = 80;
     private static final int MAX_CLICKS = 5;

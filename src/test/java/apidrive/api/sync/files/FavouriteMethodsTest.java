@@ -39,7 +39,7 @@ class FavouriteMethodsTest extends TwoPeople {
     void a_favourite_shows_nothing_without_a_right() {
         Stream.of("shared/file", "private", teamFolder + "common").forEach(path -> write(ada, path));
         shareWithBob("shared/");
-        Stream.of("shared" + fromAda + "/file", teamFolder + "common")
+        Stream.of("shared/file", teamFolder + "common")
                 .forEach(path -> patch(bob, path, "set", FAVOURITE).is(207));
         patch(ada, "private", "set", FAVOURITE).is(207);
         assertThat(favourites(bob, "")).hasSize(2);

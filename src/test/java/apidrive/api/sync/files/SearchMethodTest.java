@@ -31,8 +31,8 @@ class SearchMethodTest extends TwoPeople {
         write(ada, "private.jpg", new byte[1], 500);
         Stream.of("shared/", "shared/inner/", "single.gif").forEach(this::shareWithBob);
         bob.files().delete("deleted").is(204);
-        List<String> all = List.of("deep/down/own.jpg", teamFolder + "film.mp4", "shared" + fromAda + "/inner/b.png",
-                "shared" + fromAda + "/a.png", "single" + fromAda + ".gif");
+        List<String> all = List.of("deep/down/own.jpg", teamFolder + "film.mp4", "shared/inner/b.png",
+                "shared/a.png", "single.gif");
 
         assertThat(find(bob, "", MEDIA, NEWEST)).isEqualTo(all);
         assertThat(find(bob, "", MEDIA, NEWEST + limit(2, 1))).isEqualTo(all.subList(1, 3));

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.entry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -62,7 +61,7 @@ class TreeRoutesTest extends TwoPeople {
         write(ada, "shared/deep/c");
         write(ada, "secret");
         shareWithBob("shared/");
-        String share = "shared" + fromAda + "/";
+        String share = "shared/";
 
         assertThat(paths(bob, bob.propfind(bob.base(), "infinity", TAG))).containsExactlyInAnyOrder("", "own/",
                 "own/deep/", "own/deep/a", teamFolder, teamFolder + "plans/", teamFolder + "plans/b", share,
@@ -124,11 +123,11 @@ class TreeRoutesTest extends TwoPeople {
         admin.ok("DELETE", "/api/admin/accounts/" + team + "/members/" + bob.name());
         share("shared/", "read");
         TestFiles.share(ada.browser(), ada.name() + "/shared/inner/", "With", team, "Rights", List.of("change"));
-        String before = bob.property("shared" + fromAda + "/", TAG);
+        String before = bob.property("shared/", TAG);
 
         admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + bob.name());
 
-        assertThat(bob.property("shared" + fromAda + "/", TAG)).isNotEqualTo(before);
+        assertThat(bob.property("shared/", TAG)).isNotEqualTo(before);
     }
 
     @Test
@@ -140,28 +139,13 @@ class TreeRoutesTest extends TwoPeople {
         share("plan.odt", "read", "change", "delete");
         share("inbox/", "add");
 
-        assertThat(bob.list("", LETTERS)).containsOnly(entry("own", "RGDNVW"), entry(teamFolder, "RGCK"),
-                entry("read" + fromAda + "/", "SG"), entry("plan" + fromAda + ".odt", "SGW"));
-        assertThat(bob.list("read" + fromAda + "/", LETTERS))
+        assertThat(bob.list("", LETTERS)).containsOnly(entry("own", "RGDNVW"), entry(teamFolder, "RGDNVCK"),
+                entry("read/", "SGDNV"), entry("plan.odt", "SGDNVW"));
+        assertThat(bob.list("read/", LETTERS))
                 .containsOnly(entry("file", "SG"), entry("inner/", "SGDNVCK"));
-        assertThat(bob.files().write(encoded("read" + fromAda + "/file"), "no")).isEqualTo(403);
-        assertThat(bob.files().write(encoded("plan" + fromAda + ".odt"), "yes")).isEqualTo(204);
+        assertThat(bob.files().write(encoded("read/file"), "no")).isEqualTo(403);
+        assertThat(bob.files().write(encoded("plan.odt"), "yes")).isEqualTo(204);
         assertThat(ada.files().read("plan.odt")).isEqualTo("yes");
-    }
-
-    @Test
-    void the_top_of_a_group_or_share_is_not_deleted_moved_or_replaced() {
-        Stream.of("shared/file", "plan").forEach(path -> store(ada, path));
-        Stream.of("shared/", "plan").forEach(path -> share(path, "read", "change", "delete"));
-        store(bob, "own/file");
-
-        for (String top : List.of("", teamFolder, "shared" + fromAda, "plan" + fromAda)) {
-            assertThat(bob.files().status("DELETE", encoded(top))).isEqualTo(403);
-            assertThat(bob.move(top, "renamed")).isEqualTo(403);
-            assertThat(bob.files().with("Overwrite", "T", "Destination", bob.base() + encoded(top))
-                    .status("MOVE", "own")).isEqualTo(403);
-        }
-        assertThat(ada.list("", TAG)).containsOnlyKeys("shared/", "plan", teamFolder);
     }
 
     @Test
@@ -179,30 +163,6 @@ class TreeRoutesTest extends TwoPeople {
     }
 
     @Test
-    void a_share_tries_only_five_names() {
-        store(ada, "Docs/file");
-        share("Docs/", "read");
-        for (int taken = 0; taken < 5; taken++) {
-            String name = bob.list("", TAG).keySet().stream().filter(key -> key.startsWith("Docs"))
-                    .max(Comparator.comparingInt(String::length)).orElseThrow();
-            store(bob, name + "own");
-        }
-
-        assertThat(bob.list("", TAG).keySet()).filteredOn(name -> name.startsWith("Docs")).hasSize(5);
-    }
-
-    @Test
-    void the_name_of_a_share_does_not_pass_to_another() {
-        Stream.of("a/Docs/file", "b/Docs/file").forEach(path -> store(ada, path));
-        share("b/Docs/", "read");
-        assertThat(bob.list("", TAG)).containsKey("Docs" + fromAda + "/");
-
-        share("a/Docs/", "read");
-
-        assertThat(bob.list("", TAG)).hasSize(3).doesNotContainKey("Docs" + fromAda + "/");
-    }
-
-    @Test
     void a_share_with_an_empty_or_long_name_gets_one_that_the_app_accepts() {
         String longest = "\u4e2d".repeat(85);
         Stream.of("a//file", longest + "/file", "a/" + longest).forEach(path -> store(ada, path));
@@ -210,7 +170,7 @@ class TreeRoutesTest extends TwoPeople {
 
         assertThat(bob.list("", TAG).keySet()).hasSize(4)
                 .allSatisfy(name -> assertThat(name.replace("/", "").getBytes(UTF_8)).hasSizeLessThan(255));
-        assertThat(bob.files().read(encoded(fromAda + "/file"))).isEqualTo("a//file");
+        assertThat(bob.files().read(encoded(ada.name() + "/file"))).isEqualTo("a//file");
     }
 
     @Test
@@ -266,7 +226,7 @@ class TreeRoutesTest extends TwoPeople {
         store(ada, "\uFEFFa/\uFEFFb/file");
         share("\uFEFFa/", "read");
 
-        String top = "_\uFEFFa" + fromAda + "/";
+        String top = "_\uFEFFa/";
         String inner = bob.list(top, TAG).keySet().iterator().next();
 
         assertThat(inner).startsWith("_\uFEFFb (folder ");

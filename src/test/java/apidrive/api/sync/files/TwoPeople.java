@@ -28,8 +28,7 @@ abstract class TwoPeople {
     final SyncApp ada = SyncApp.invite(admin, "ada");
     final SyncApp bob = SyncApp.invite(admin, "bob");
     final String team = "team-" + ada.name();
-    final String teamFolder = team + " (group)/";
-    final String fromAda = " (from " + ada.name() + ")";
+    final String teamFolder = team + "/";
 
     @BeforeAll
     static void start() {

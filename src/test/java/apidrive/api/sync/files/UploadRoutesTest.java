@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -104,7 +105,7 @@ class UploadRoutesTest {
         for (int length : List.of(90_000, 400_000)) {
             byte[] bytes = TestFiles.random(length);
             begin(ada, "OC-Total-Length", "" + length).put("1", bytes).is(201);
-            finish(ada, team + " (group)/" + length).is(201);
+            finish(ada, team + "/" + length).is(201);
             assertThat(ada.browser().get(TestFiles.FILES + team + "/" + length).bytes()).isEqualTo(bytes);
         }
 
@@ -118,9 +119,29 @@ class UploadRoutesTest {
     }
 
     @Test
+    void an_upload_to_a_share_needs_no_room_of_the_recipient_whatever_the_app_announces() {
+        SyncApp bob = SyncApp.invite(admin, "bob");
+        admin.json("PUT", "/api/admin/spaces/" + bob.name(), "Quota", 100_000).is(204);
+        ada.files().status("MKCOL", "inbox");
+        TestFiles.share(ada.browser(), ada.name() + "/inbox/", "With", bob.name(), "Rights", List.of("read", "add"));
+        Map<String, String[]> announcements = Map.of("nothing", new String[0],
+                "length", new String[] {"OC-Total-Length", "180000"},
+                "file", new String[] {"Destination", bob.base() + "inbox/file"});
+
+        announcements.forEach((name, headers) -> {
+            TestClient upload = begin(bob, headers);
+            Stream.of("1", "2").forEach(part -> upload.put(part, TestFiles.random(90_000)).is(201));
+            finish(bob, "inbox/" + name).is(201);
+        });
+
+        assertThat(ada.list("inbox/", "oc:size").values()).containsExactly("180000", "180000", "180000");
+        assertThat(bob.property("", "d:quota-available-bytes")).isEqualTo("100000");
+    }
+
+    @Test
     void a_recipient_uploads_only_while_the_share_allows_it() {
         SyncApp bob = SyncApp.invite(admin, "bob");
-        String file = "inbox (from " + ada.name() + ")/file";
+        String file = "inbox/file";
         ada.files().status("MKCOL", "inbox");
         TestFiles.share(ada.browser(), ada.name() + "/inbox/", "With", bob.name(), "Rights", List.of("read", "add"));
         begin(bob).write("1", "abc");
@@ -168,7 +189,7 @@ class UploadRoutesTest {
         String list = "/api/drive/account/uploads";
         admin.ok("POST", "/api/admin/accounts", "Name", team, "IsGroup", true);
         Stream.of(ada, bob).forEach(one -> admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + one.name()));
-        String[] intoGroup = {"Destination", ada.base() + FileUrl.encoded(team + " (group)/file")};
+        String[] intoGroup = {"Destination", ada.base() + FileUrl.encoded(team + "/file")};
 
         begin(ada, intoGroup).write("1", "abc");
         bob.browser().delete(list + "/" + bob.browser().get(list).documents().get(0).text("Id").orElseThrow()).is(204);

@@ -101,7 +101,7 @@ class ShareRoutesTest {
         assertThat(created.one(DATA + "permissions")).isEqualTo("3");
         assertThat(created.all(DATA + "url")).isEmpty();
 
-        String path = "/plan (from " + ada.name() + ").txt";
+        String path = "/plan.txt";
         String query = "?path=" + URLEncoder.encode(path, UTF_8);
         assertThat(get(eve, SHARES + "?shared_with_me=true").all(LIST + "file_target")).contains(path);
         assertThat(get(eve, SHARES + query + "&shared_with_me=true").all(LIST + "uid_owner"))
@@ -129,7 +129,7 @@ class ShareRoutesTest {
     @Test
     void a_colleague_can_delete_a_link_but_not_read_or_change_it() {
         write(team, "report");
-        String folder = "/" + team + " (group)";
+        String folder = "/" + team;
         String id = send(ada, "POST", "", "path=" + folder + "/report", "shareType=3").is(200).one(DATA + "id");
 
         XmlReply seen = get(bob, SHARES + "?subfiles=true&path=" + URLEncoder.encode(folder + "/", UTF_8));

@@ -1,0 +1,112 @@
+package apidrive.directory.features.mount;
+
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
+import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.SPACE_ENCRYPTED;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+import apidrive.common.name.FileName;
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
+import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.files.change.Change;
+import apidrive.directory.files.lookup.PathLookup;
+
+/**
+ * Renames, moves and declines the mounts of a caller with an account. No file changes by that. Methods throw
+ * FILE_NOT_FOUND for an unknown mount, and FORBIDDEN. Thread-safe.
+ */
+public record MountChanges(Database database, Caller caller) {
+    private static final String IS_TAKEN = """
+            WITH given AS (SELECT ?::integer AS space, ?::bigint AS folder, ?::text COLLATE "C" AS name)
+            SELECT FROM given JOIN directory.entry USING (space) WHERE parent = folder AND key IN (name, name || '/')
+             UNION ALL
+            SELECT FROM given JOIN directory.mount USING (space, name)
+             WHERE COALESCE(parent, ?) = folder AND target <> ? AND NOT is_declined""";
+    private static final String PLACE = """
+            UPDATE directory.mount SET parent = NULLIF(?::bigint, ?), name = ?, is_declined = false
+             WHERE space = ? AND target = ?""";
+    private static final String DECLINE =
+            "UPDATE directory.mount SET is_declined = true WHERE space = ? AND target = ?";
+    private static final String DELETE = "DELETE FROM directory.mount WHERE space = ? AND target = ?";
+
+    /**
+     * Shows a mount in a folder under a name, also one that was declined. Throws FILE_EXISTS if the given name is
+     * taken, FILE_NOT_FOUND for a missing folder, MALFORMED and SPACE_ENCRYPTED.
+     *
+     * @param folder in the space that has the mount; empty to leave it where it is or was
+     * @param name   empty to keep its name, with a number if a declined mount has lost it
+     */
+    public void place(long id, Optional<FilePath> folder, Optional<String> name) {
+        Mounts mounts = Mounts.of(database, caller);
+        Mount mount = find(mounts, id, Comparator.comparing(found -> found.target().isPresent()));
+        FilePath to = folder.orElse(mount.folder());
+        name.ifPresent(MountChanges::requireName);
+        requireMovable(mount, to);
+        if (mount.isPersonal() && mounts.own().isEncrypted() && !to.isTop()) {
+            throw SPACE_ENCRYPTED.because("groups and shares stay at the top of encrypted files");
+        }
+        database.run(connection -> {
+            MountSpace space = MountSpace.lock(connection, to.space());
+            long parent = PathLookup.require(connection, to, caller).last();
+            String chosen = name.orElse(mount.name());
+            if (isTaken(connection, space, parent, chosen, id)) {
+                if (name.isPresent() || mount.state() != Mount.State.DECLINED) {
+                    throw Change.exists(to.child(chosen));
+                }
+                chosen = MountNames.choose(connection, space, parent, List.of(MountNames.Wish.of(mount))).get(0);
+            }
+            Sql.run(connection, PLACE, parent, space.top(), chosen, space.number(), id);
+        });
+    }
+
+    /** Removes a mount from the person's tree until they take it back. One whose access has ended is deleted. */
+    public void decline(long id) {
+        Mount mount = find(Mounts.of(database, caller), id, Comparator.comparing(Mount::isPersonal));
+        if (!mount.mayDecline()) {
+            throw FORBIDDEN.because(mount.isPersonal() ? "a limited key or app password cannot remove a group or share"
+                    : "a restricted folder cannot be deleted; a manager can open it to the whole group first");
+        }
+        database.run(connection -> Sql.run(connection, mount.target().isPresent() ? DECLINE : DELETE,
+                MountSpace.lock(connection, mount.folder().space()).number(), id));
+    }
+
+    /** A restricted folder has two mounts if the person was once in it without being in the group around it. */
+    private static Mount find(Mounts mounts, long id, Comparator<Mount> preference) {
+        return mounts.all().stream().filter(mount -> mount.id() == id).max(preference)
+                .orElseThrow(() -> FILE_NOT_FOUND.because("you have no group or share with this id"));
+    }
+
+    private static void requireMovable(Mount mount, FilePath to) {
+        if (!mount.mayMove()) {
+            throw FORBIDDEN.because("you may not rename or move '" + mount.name() + "'");
+        }
+        if (!to.isFolder()) {
+            throw MALFORMED.because("the path of a folder ends in a slash");
+        }
+        if (!to.space().equals(mount.folder().space())) {
+            throw FORBIDDEN.because(mount.isPersonal()
+                    ? "'" + mount.name() + "' is not yours, so it can only be moved among your own folders"
+                    : "'" + mount.name() + "' is a restricted folder, so it can only be moved within its group");
+        }
+    }
+
+    private static void requireName(String name) {
+        FileName.require(name);
+        if (name.isEmpty() || name.contains("/") || !FileName.withSafeStart(name).equals(name)) {
+            throw MALFORMED.because("a name is not empty, has no slash, and does not begin with a byte order mark");
+        }
+    }
+
+    private static boolean isTaken(Connection connection, MountSpace space, long folder, String name, long id)
+            throws SQLException {
+        return Sql.exists(connection, IS_TAKEN, space.number(), folder, name, space.top(), id);
+    }
+}

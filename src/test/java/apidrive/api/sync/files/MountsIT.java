@@ -1,0 +1,84 @@
+package apidrive.api.sync.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import apidrive.api.sync.SyncedComputer;
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestFiles;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Bob arranges groups and shares on a computer with the real sync app. He may only read Ada's folder Rules. */
+class MountsIT extends TwoPeople {
+    @TempDir
+    private Path home;
+    private SyncedComputer laptop;
+    private Path top;
+
+    @BeforeEach
+    void sync() throws IOException, InterruptedException {
+        SyncedComputer.assumeInstalled();
+        List.of("Rules/inner/rule", "Project/plan", "Project/inner/other", teamFolder + "a", teamFolder + "inner/b")
+                .forEach(path -> write(ada, path));
+        shareWithBob("Rules/");
+        TestFiles.share(ada.browser(), ada.name() + "/Project/", "With", bob.name(),
+                "Rights", List.of("read", "add", "change", "delete"));
+        laptop = new SyncedComputer(node, home, bob.name(), TestAccounts.appPassword(bob.browser()));
+        top = laptop.sync();
+    }
+
+    @Test
+    void folders_that_are_filed_away_keep_syncing_without_a_download() throws Exception {
+        Object before = Files.getAttribute(top.resolve("Rules/inner/rule"), "unix:ino");
+        Files.createDirectory(top.resolve("Work"));
+        Files.move(top.resolve("Project"), top.resolve("Work/Project"));
+        Files.move(top.resolve("Rules"), top.resolve("Work/Our rules"));
+        Files.writeString(top.resolve("Work/Project/plan"), "edited by Bob");
+        laptop.sync();
+        ada.files().write("Project/inner/other", "edited by Ada");
+        bob.move("Work", "Office");
+        laptop.sync();
+
+        assertThat(ada.files().read("Project/plan")).isEqualTo("edited by Bob");
+        assertThat(top.resolve("Office/Project/inner/other")).hasContent("edited by Ada");
+        assertThat(Files.getAttribute(top.resolve("Office/Our rules/inner/rule"), "unix:ino")).isEqualTo(before);
+        assertThat(bob.browser().get(TestFiles.FILES + bob.name() + "/Office/").ok().documents("Entries")).isEmpty();
+    }
+
+    @Test
+    void deleting_a_mount_or_its_folder_deletes_no_file_of_the_others() throws Exception {
+        Files.move(top.resolve(team), Files.createDirectory(top.resolve("Work")).resolve(team));
+        laptop.sync();
+        for (String folder : List.of("Work", "Project", "Rules")) {
+            MoreFiles.deleteRecursively(top.resolve(folder), RecursiveDeleteOption.ALLOW_INSECURE);
+        }
+        Files.writeString(top.resolve("own"), "so that the app does not ask before it deletes everything");
+        laptop.sync();
+        laptop.sync();
+
+        assertThat(bob.list("", "oc:id")).containsOnlyKeys("own", teamFolder);
+        assertThat(top.resolve(team + "/inner/b")).exists();
+        assertThat(ada.files().read("Project/inner/other")).isEqualTo("Project/inner/other");
+    }
+
+    @Test
+    void unsent_edits_stay_on_the_computer_when_the_access_ends() throws Exception {
+        Files.writeString(top.resolve(team + "/inner/b"), "edited");
+        Files.writeString(top.resolve(team + "/new"), "new");
+        removeBobFromGroup();
+
+        assertThat(List.of(laptop.trySync(), laptop.trySync())).contains(false);
+
+        assertThat(top.resolve(team + "/inner/b")).hasContent("edited");
+        assertThat(top.resolve(team + "/new")).hasContent("new");
+        assertThat(bob.list("", "oc:id")).containsOnlyKeys("Project/", "Rules/");
+    }
+}

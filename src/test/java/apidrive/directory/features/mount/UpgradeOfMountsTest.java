@@ -1,0 +1,50 @@
+package apidrive.directory.features.mount;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+
+import apidrive.common.sql.Database;
+import apidrive.common.sql.Migrations;
+import apidrive.common.sql.Schema;
+import apidrive.testing.TestDatabase;
+import org.junit.jupiter.api.Test;
+
+/** The groups and shares of a drive of 1.0.0-rc.1 keep the names that its sync apps know. */
+class UpgradeOfMountsTest {
+    /** Ada shares all her entries with Bob, who is disabled for now, and has an own folder with a mount's name. */
+    private static final String ROWS = """
+            SET LOCAL search_path = directory;
+            INSERT INTO account (name, display_name, is_group, is_administrator, is_disabled)
+            VALUES ('ada', 'Ada', false, false, false), ('bob', 'Bob', false, false, true),
+                   ('team', 'The team', true, false, false), ('other', 'Other', true, false, false);
+            INSERT INTO membership SELECT bob.account, joined.account FROM account AS bob, account AS joined
+             WHERE bob.name = 'bob' AND joined.is_group;
+            INSERT INTO space (name, account) SELECT name, account FROM account;
+            INSERT INTO entry (space, entry, key, stored_at)
+            SELECT space, 100 + ascii(name), '/', now() FROM space WHERE account IS NOT NULL;
+            INSERT INTO entry (space, entry, parent, key, stored_at)
+            SELECT space, id, 100 + ascii(name), key, now() FROM space JOIN (VALUES ('ada', 11, 'v1.2/'),
+                   ('ada', 12, 'Docs/'), ('ada', 13, 'docs/'), ('ada', 14, repeat('中', 85) || '/'),
+                   ('ada', 15, U&'\\FEFFa/'), ('bob', 16, 'other (group)/')) AS given (name, id, key) USING (name);
+            INSERT INTO "right" SELECT space, entry, 'account ' || account, true, true, true, false, false, false
+              FROM entry, account WHERE entry BETWEEN 11 AND 15 AND name = 'bob';
+            INSERT INTO share (space, entry, subject, id, created_at)
+            SELECT space, entry, subject, gen_random_uuid(), now() FROM "right" WHERE entry BETWEEN 11 AND 15""";
+
+    @Test
+    void keeps_the_marks_and_numbers_in_the_names() {
+        try (TestDatabase database = TestDatabase.empty()) {
+            Migrations migrations = Migrations.of(Schema.DIRECTORY);
+            Database owner = new Database(database.owner());
+            owner.run(connection -> migrations.applyUpTo(connection, 1));
+            database.execute(ROWS);
+
+            owner.run(connection -> migrations.apply(connection, TestDatabase.RUNNER));
+
+            List<String> names = owner.rows("SELECT name FROM directory.mount", row -> row.getString(1));
+            assertThat(names).containsExactlyInAnyOrder("team (group)", "other (group 211)", "v1.2 (from ada)",
+                    "Docs (from ada 12)", "docs (from ada 13)", "中".repeat(81) + " (from ada)", "_\uFEFFa (from ada)");
+        }
+    }
+}
