@@ -23,7 +23,7 @@ COMMENT ON COLUMN directory.mount.is_declined IS 'Whether the person has removed
 COMMENT ON COLUMN directory.mount.ended_at IS
     'When the tree was first read without access to the target; the row is deleted 30 days later';
 
--- A share is left out if it cannot be read, is in the trash, or is inside another one that the person has not declined.
+-- A share is left out if it cannot be read, is in the trash, or is inside another one that is not declined.
 CREATE FUNCTION directory.mount_targets(of_account uuid, own_subjects text[], most_shares integer)
 RETURNS TABLE (kind text, space integer, entry bigint) LANGUAGE sql STABLE AS $$
     WITH own AS (
@@ -65,8 +65,8 @@ DROP FUNCTION directory.find_mounts(uuid, uuid, uuid, integer);
 
 -- Each idle app asks twice a minute, so this is one statement, and a function like find_paths. `holder` is null for a
 -- target that has no mount yet, and `kind` for a mount without access. `folder` is null if the mount has lost its
--- place: its parent was deleted, or a rewind has brought back an entry of its name. A restricted folder that the person
--- finds inside its group is not the target of their own mount too.
+-- place: its parent was deleted, or a rewind has brought back an entry of its name. A restricted folder that the
+-- person finds inside its group is not the target of their own mount too.
 CREATE FUNCTION directory.find_mounts(of_account uuid, sent_credential uuid, sent_session uuid, most_shares integer)
 RETURNS TABLE (entry bigint, holder text, holder_kind text, folder text, name text, is_declined boolean,
                ended_at timestamptz, kind text, space_name text, owner_name text, key text, created_at timestamptz,

@@ -23,7 +23,16 @@ export async function loadMounts() {
   return mounts.map((mount) => {
     const { Space, Path } = placeOf(mount.Folder);
     const key = mount.Target?.endsWith('/') === false ? mount.Name : `${mount.Name}/`;
-    return { key, Space, Path: Path + key, Name: mount.Name, Size: mount.Size ?? undefined, MediaType: '', mount };
+    return {
+      key,
+      Space,
+      Path: Path + key,
+      Name: mount.Name,
+      Size: mount.Size ?? undefined,
+      ModifiedAt: mount.ModifiedAt,
+      MediaType: '',
+      mount,
+    };
   });
 }
 
@@ -44,6 +53,6 @@ export const mountNote = ({ mount: { State, Kind, Owner } }) =>
 export const mountIcon = ({ mount }) => (mount.Kind === 'restricted' || mount.Target === null ? 'lock' : 'people');
 
 /** Shows a mount at `place`, which is {Folder, Name}. Without it, takes back one that was declined. */
-export const placeMount = ({ mount }, place = {}) => send('PUT', drive(`mounts/${mount.Id}`), place);
+export const placeMount = (item, place = {}) => send('PUT', drive(`mounts/${item.mount.Id}`), place);
 
 export const declineMount = ({ mount }) => send('DELETE', drive(`mounts/${mount.Id}`));

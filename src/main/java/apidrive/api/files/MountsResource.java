@@ -81,12 +81,12 @@ public final class MountsResource {
     }
 
     private static Document describe(Mount mount, Optional<Resource> found) {
-        Optional<MountTarget> target = mount.target();
         return new Document().with("Id", Long.toString(mount.id())).with("Name", mount.name())
                 .with("Folder", text(mount.folder())).with("Target", found.map(top -> text(top.path())).orElse(null))
                 .with("Kind", kind(mount)).with("State", LowerCase.of(mount.state().name()))
-                .with("Owner", target.map(MountTarget::owner).orElse(null)).with("MayMove", mount.mayMove())
-                .with("Size", target.filter(MountTarget::isFolder).map(top -> top.total().bytes()).orElse(null));
+                .with("Owner", mount.target().map(MountTarget::owner).orElse(null))
+                .with("MayMove", mount.mayMove()).with("Size", found.map(Resource::size).orElse(null))
+                .with("ModifiedAt", found.map(Resource::modifiedAt).orElse(null));
     }
 
     /** Null if the access has ended. */

@@ -17,7 +17,7 @@ class MountsPageIT extends DrivePageFixture {
     void a_share_is_renamed_filed_away_removed_and_taken_back() {
         List.of("Project/plan.txt", "notes.txt").forEach(path -> jonas.write(OF_JONAS + path, "text of Jonas"));
         List.of("Project/", "notes.txt").forEach(path -> TestFiles.share(jonas, "jonas/" + path, "With", "mara",
-                "Rights", List.of("read", "add", "change", "delete")));
+                "Rights", List.of("read", "change", "delete")));
         open("Work", "own.txt");
         browser.click("My files");
         awaitNames("family", "Project", "Work", "notes.txt");

@@ -18,7 +18,6 @@ import apidrive.directory.base.right.Right;
 import apidrive.directory.base.right.Rights;
 import apidrive.directory.features.mount.Mount;
 import apidrive.directory.features.mount.MountTarget;
-import apidrive.directory.files.log.FolderTotal;
 import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.protocols.dav.Resources;
 import apidrive.directory.protocols.sync.PersonalTree;
@@ -42,12 +41,12 @@ public final class FileProperties implements PropertySource {
                 ofFile("d:getcontentlength", version -> version.object().size()),
                 ofFile("d:getcontenttype", version -> version.object().label().mediaType()),
                 ofFolder("d:quota-used-bytes",
-                        entry -> quota.apply(entry).map(Resources.Quota::used).orElse(size(entry))),
+                        entry -> quota.apply(entry).map(Resources.Quota::used).orElse(entry.resource().size())),
                 ofFolder("d:quota-available-bytes",
                         entry -> quota.apply(entry).map(Resources.Quota::available).orElse(UserRoutes.UNLIMITED)),
                 always("oc:id", entry -> entry.resource().id()),
                 always("oc:fileid", entry -> entry.resource().id()),
-                always("oc:size", FileProperties::size),
+                always("oc:size", entry -> entry.resource().size()),
                 always("oc:permissions", entry -> permissions(entry, request.tree().caller())),
                 ofFolder("oc:data-fingerprint", entry -> request.tree().dataFingerprint()),
                 always("oc:owner-id", entry -> entry.resource().path().space()),
@@ -98,11 +97,6 @@ public final class FileProperties implements PropertySource {
             case GROUP, VIEWED_GROUP -> "group";
             case SHARE -> "shared";
         };
-    }
-
-    private static long size(TreeEntry entry) {
-        return entry.resource().version().map(version -> version.object().size())
-                .or(() -> entry.resource().total().map(FolderTotal::bytes)).orElse(0L);
     }
 
     private static Map.Entry<String, Property> always(String name, Function<TreeEntry, Object> value) {

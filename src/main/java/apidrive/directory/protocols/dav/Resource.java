@@ -31,6 +31,11 @@ public record Resource(FilePath path, long id, Rights rights, Instant createdAt,
         return version.map(FileVersion::modifiedAt).orElse(createdAt);
     }
 
+    /** The bytes of a file, or of all files in a folder; 0 for a folder without a total. */
+    public long size() {
+        return version.map(file -> file.object().size()).or(() -> total.map(FolderTotal::bytes)).orElse(0L);
+    }
+
     public Resource withTotal(FolderTotal other) {
         return new Resource(path, id, rights, createdAt, version, properties, locks, Optional.of(other), isCurrent,
                 isBesideFile);

@@ -26,8 +26,8 @@ class MountsIT extends TwoPeople {
     @BeforeEach
     void sync() throws IOException, InterruptedException {
         SyncedComputer.assumeInstalled();
-        List.of("Rules/inner/rule", "Project/plan", "Project/inner/other", teamFolder + "a", teamFolder + "inner/b")
-                .forEach(path -> write(ada, path));
+        List.of("Rules/first", "Rules/inner/rule", "Project/plan", "Project/inner/other", teamFolder + "a",
+                teamFolder + "inner/b").forEach(path -> write(ada, path));
         shareWithBob("Rules/");
         TestFiles.share(ada.browser(), ada.name() + "/Project/", "With", bob.name(),
                 "Rights", List.of("read", "add", "change", "delete"));
@@ -55,13 +55,13 @@ class MountsIT extends TwoPeople {
 
     @Test
     void deleting_a_mount_or_its_folder_deletes_no_file_of_the_others() throws Exception {
+        Files.writeString(top.resolve("own"), "so that the app does not ask before it deletes everything");
         Files.move(top.resolve(team), Files.createDirectory(top.resolve("Work")).resolve(team));
         laptop.sync();
         for (String folder : List.of("Work", "Project", "Rules")) {
             MoreFiles.deleteRecursively(top.resolve(folder), RecursiveDeleteOption.ALLOW_INSECURE);
         }
-        Files.writeString(top.resolve("own"), "so that the app does not ask before it deletes everything");
-        laptop.sync();
+        laptop.trySync();  // the app 3.7 also tries to restore what it may only read, and reports that it cannot
         laptop.sync();
 
         assertThat(bob.list("", "oc:id")).containsOnlyKeys("own", teamFolder);

@@ -186,7 +186,7 @@ class ShareRoutesTest {
                 "everybody");
 
         XmlReply own = propfind(ada, "marks");
-        XmlReply received = propfind(eve, "marks%20(from%20" + ada.name() + ")");
+        XmlReply received = propfind(eve, "marks");
 
         assertThat(own.all("//*[local-name() = 'share-types']")).containsExactly("0", "3", "", "01");
         assertThat(own.reply().text()).contains("<x1:share-permissions>31<", "<x1:share-permissions>19<");
@@ -212,7 +212,7 @@ class ShareRoutesTest {
     @Test
     void an_internal_link_leads_only_those_with_rights_to_the_file() {
         write(team, "a#b/c d");
-        String link = URI.create(propfind(ada, team + "%20(group)/a%23b/c%20d")
+        String link = URI.create(propfind(ada, team + "/a%23b/c%20d")
                 .one("//*[local-name() = 'privatelink']")).getPath();
 
         assertThat(bob.browser().get(link).header("Location"))

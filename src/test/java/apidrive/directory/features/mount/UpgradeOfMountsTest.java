@@ -44,7 +44,8 @@ class UpgradeOfMountsTest {
 
             List<String> names = owner.rows("SELECT name FROM directory.mount", row -> row.getString(1));
             assertThat(names).containsExactlyInAnyOrder("team (group)", "other (group 211)", "v1.2 (from ada)",
-                    "Docs (from ada 12)", "docs (from ada 13)", "中".repeat(81) + " (from ada)", "_\uFEFFa (from ada)");
+                    "Docs (from ada 12)", "docs (from ada 13)", "中".repeat(81) + " (from ada)",
+                    "_\uFEFFa (from ada)");
         }
     }
 }
