@@ -67,10 +67,12 @@ class DeparturesTest {
         share(tom.browser(), tom.name() + "/work/", "With", colleague.name());
         assertThat(admin.read(departure(tom.name()))).contains("\"Shares\":2",
                 "\"Credentials\":1", "\"LastManagerOf\":[\"" + team + "\"]");
+        assertThat(tom.list("", "oc:id")).containsKey(team + "/");
 
         leave("Files", "hand-over", "Successor", ada.name(), "Links", linkIds()).is(200);
 
         TestClient heir = ada.browser();
+        assertThat(ada.list("Files of " + tom.name() + "/", "oc:id")).containsOnlyKeys("work/");
         assertThat(List.of(heir.read(files + "work/plan?version=1"), stranger.read(own + "/plan"),
                 stranger.read(ofGroup), colleague.client().read("/dav/" + tom.name() + "/work/plan")))
                 .containsExactly("first", "second", "logo", "second");

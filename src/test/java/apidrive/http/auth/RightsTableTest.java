@@ -94,7 +94,7 @@ class RightsTableTest {
     private static final List<Row> BY_ROLE = rows("""
             viewer  | GET groups/~/members, GET account/spaces/~, GET changes/~, GET encryption/spaces/~/members
             editor  | POST shares, POST files/~/template/trashed?trash
-            editor  | POST /ocs/v2.php/apps/files_sharing/api/v1/shares?shareType=3&path=/~%20(group)/template/file
+            editor  | POST /ocs/v2.php/apps/files_sharing/api/v1/shares?shareType=3&path=/~/template/file
             manager | PUT groups/~/members/owner, DELETE groups/~/members/owner, PUT account/spaces/~
             manager | GET storage/spaces/~, GET webhooks/~, DELETE files/~/template/file?version=1
             manager | GET files/~/template/?chart""");
@@ -438,7 +438,7 @@ class RightsTableTest {
         });
         String synced = copyOfTemplate(group);
         check(BY_DAV.stream().filter(row -> !row.method().equals("LOCK")).toList(), rights,
-                guestsProgram.with("Overwrite", "T"), "/remote.php/dav/files/guest/" + group + "%20(group)/" + synced,
+                guestsProgram.with("Overwrite", "T"), "/remote.php/dav/files/guest/" + group + "/" + synced,
                 group, synced);
         String uid = "%08x%016x".formatted(
                 node.database().number("SELECT space FROM directory.space WHERE name = ?", group),

@@ -198,7 +198,7 @@ class ObjectStoreIT {
         app.client().put(upload + "2", "end").is(201);
         byte[] all = Bytes.concat(MEDIUM, "end".getBytes(UTF_8));
 
-        app.client().call("MOVE", upload + ".file", null, "Destination", app.base() + team + "%20(group)/file",
+        app.client().call("MOVE", upload + ".file", null, "Destination", app.base() + team + "/file",
                 "OC-Checksum", "SHA1:" + HexFormat.of().formatHex(Digest.begin("SHA-1").digest(all))).is(201);
 
         assertThat(app.browser().get(FILES + team + "/file").bytes()).isEqualTo(all);

@@ -55,6 +55,9 @@ public final class Departures {
     private static final String INSERT_GROUP = """
             INSERT INTO directory.account (account, name, display_name, is_group, is_administrator)
             VALUES (?, ?, left('Files of ' || ?, 64), true, false)""";
+    /** In the space of a group, a mount would be a restricted folder. */
+    private static final String DELETE_MOUNTS =
+            "DELETE FROM directory.mount WHERE space = (SELECT space FROM directory.space WHERE account = ?)";
     private static final String SET_NAME = "UPDATE directory.account SET name = ? WHERE account = ?";
 
     /**
@@ -199,6 +202,7 @@ public final class Departures {
 
     private static void replaceWithGroup(Connection connection, Account person, Audit.Actor actor)
             throws SQLException {
+        Sql.run(connection, DELETE_MOUNTS, person.id());
         UUID group = UUID.randomUUID();
         Sql.run(connection, INSERT_GROUP, group, group.toString(), person.displayName());
         Spaces.giveToGroup(connection, person.name(), person.id(), group);
