@@ -104,19 +104,19 @@ class DrivePageIT extends DrivePageFixture {
 
     @Test
     void the_page_of_a_link_adds_more_files_than_it_lists() throws IOException {
-        mara.write(FILES + "Inbox/", "");
+        mara.write(FILES + "Letterbox/", "");
         Path[] files = new Path[110];
         for (int number = 0; number < files.length; number++) {
             files[number] = Files.writeString(folder.resolve("scan " + number + ".txt"), "x");
         }
-        browser.open(node.uri(TestFiles.createLink(mara, "mara/Inbox/", "Rights", List.of("add"))));
+        browser.open(node.uri(TestFiles.createLink(mara, "mara/Letterbox/", "Rights", List.of("add"))));
         browser.awaitText("Choose files");
 
         browser.choose("#share-input", files);
 
         browser.awaitText("110 files added");
         assertThat(browser.driver.findElements(By.cssSelector("#upload-rows li"))).hasSize(100);
-        assertThat(mara.get(FILES + "Inbox/?info").one("Files")).isEqualTo("110");
+        assertThat(mara.get(FILES + "Letterbox/?info").one("Files")).isEqualTo("110");
         browser.assertFitsAndIsAccessible("link-many-files");
     }
 
