@@ -72,7 +72,8 @@ export const people = {
     view.replaceChildren(
       el('div', { class: 'head' }, el('h1', {}, 'People'),
         el('div', { class: 'row' },
-          el('button', { class: 'quiet', type: 'button', click: () => createGroup(accounts, tools) }, 'New group'),
+          el('button', { class: 'quiet', type: 'button', click: () => createGroup(accounts, groups, tools) },
+            'New group'),
           el('button', { class: 'quiet', type: 'button', click: () => tools.attempt(() => inviteMany(tools)) },
             'Invite several'),
           el('button', { type: 'button', click: () => tools.attempt(() => invite(tools)) }, 'Invite a person'))),

@@ -1,7 +1,6 @@
 // The dialogs that create and change accounts and groups. `tools` are what main.js gives to each view.
 
-import { button, emailField, form, nameField, openDialog, option, submit } from '../../../shared/forms.js';
-import { withMessages } from '../../../shared/http.js';
+import { button, emailField, field, form, openDialog, option, submit } from '../../../shared/forms.js';
 import { usage } from '../../../shared/usage.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
@@ -15,17 +14,21 @@ import { NO_MEMBERS, membersField, saveMembers } from './members.js';
 
 export const titleOf = (account) => account.DisplayName || account.Name;
 
-export function createGroup(accounts, { attempt, reload }) {
+export function createGroup(accounts, groups, { attempt, reload }) {
   const dialog = openDialog('New group');
+  const name = field('Name', { name: 'displayName', required: true, maxlength: 64, autocomplete: 'off' });
   dialog.show(
-    form([nameField('Name'), membersField(NO_MEMBERS, accounts)], [
+    form([name, membersField(NO_MEMBERS, accounts)], [
       button('Cancel', dialog.close),
       submit('Create group'),
     ], async (values) => {
-      await api.post('accounts', { Name: values.name, IsGroup: true })
-        .catch(withMessages({ 409: 'This name is taken. Choose another one.' }));
+      const DisplayName = values.displayName.trim();
+      if (groups.some((group) => group.DisplayName.toLowerCase() === DisplayName.toLowerCase())) {
+        throw new Error('Another group has this name. Choose another one.');
+      }
+      const { Name } = await api.post('accounts', { DisplayName, IsGroup: true });
       dialog.close();
-      await attempt(() => saveMembers({ Name: values.name, ...NO_MEMBERS }, accounts, values).finally(reload));
+      await attempt(() => saveMembers({ Name, ...NO_MEMBERS }, accounts, values).finally(reload));
     }),
   );
 }

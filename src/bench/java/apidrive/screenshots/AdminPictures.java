@@ -24,7 +24,7 @@ record AdminPictures(Page page, Stage stage) {
     void addPeople(Map<String, Callable<byte[]>> pictures) {
         pictures.put("administer-invite", () -> admin("people").click("Invite a person")
                 .fill("displayName", "Lena Fischer", "name", "lena", "email", "lena@example.org").dialog());
-        pictures.put("administer-groups", () -> admin("people").click("New group").fill("name", "sales")
+        pictures.put("administer-groups", () -> admin("people").click("New group").fill("displayName", "Sales")
                 .click("Tom Becker").click("Priya Nair").fill("role:tom", "manager").dialog());
         pictures.put("administer-quotas", () -> {
             stage.fillUpJonas();

@@ -134,7 +134,7 @@ class AccountPagesIT {
         browser.click("New group");
         browser.type("member:ben", Keys.SPACE);
         browser.type("role:ben", "Manager");
-        browser.type("name", "family", Keys.ENTER);
+        browser.type("displayName", "family", Keys.ENTER);
         browser.click("Edit family");
         browser.type("quota", "2.5");
         browser.assertFitsAndIsAccessible("account-people");

@@ -87,7 +87,9 @@ public final class AccountAdminResource {
     @Consumes(Format.JSON_TYPE)
     public Document create(Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
-        Accounts.Draft draft = new Accounts.Draft(fields.required("Name"), fields.text("DisplayName"),
+        String name = fields.text("Name").or(() -> fields.text("DisplayName").map(Account::label).map(accounts::freeName))
+                .orElseThrow(() -> MALFORMED.because("Name or DisplayName is missing"));
+        Accounts.Draft draft = new Accounts.Draft(name, fields.text("DisplayName"),
                 fields.flag("IsGroup").orElse(false), fields.flag("IsAdministrator").orElse(false),
                 fields.text("Email"));
         boolean sendsMail = fields.flag("SendsMail").orElse(false);

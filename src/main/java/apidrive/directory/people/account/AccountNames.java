@@ -1,20 +1,33 @@
 package apidrive.directory.people.account;
 
+import static java.util.stream.Collectors.joining;
+
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.text.Normalizer;
 import java.util.List;
+import java.util.Optional;
 
 import apidrive.common.sql.Sql;
+import apidrive.common.text.LowerCase;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Subjects;
 import apidrive.directory.protocols.legacy.HifadhiSpace;
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
 
 /** Decides which names a new account or group can get. Methods take names in lower case. */
 public final class AccountNames {
     /** The name of the account that owns the access key from the settings. No other account can have it. */
     public static final String OF_SETTINGS = "s3";
 
+    private static final int MAX_DERIVED = 56;  // characters; leaves room for a number
+    private static final String LETTERS = "ßæœøłđðþıабвгдежзиклмнопрстуфхцчшщъыьэюяєіґђјљњћџαβγδεζηθικλμνξοπρστυφχψω";
+    /** The spelling in ASCII of each of the {@link #LETTERS}. */
+    private static final List<String> SPELLINGS = Splitter.on(',').splitToList("ss,ae,oe,o,l,d,d,th,i,"
+            + "a,b,v,g,d,e,zh,z,i,k,l,m,n,o,p,r,s,t,u,f,kh,ts,ch,sh,shch,,y,,e,yu,ya,ye,i,g,dj,j,lj,nj,c,dz,"
+            + "a,v,g,d,e,z,i,th,i,k,l,m,n,x,o,p,r,s,t,y,f,ch,ps,o");
     private static final String IS_TAKEN = "SELECT FROM directory.space WHERE name = ?";
 
     private AccountNames() {
@@ -28,6 +41,19 @@ public final class AccountNames {
     /** Whether a name is neither reserved nor in use. */
     public static boolean isFree(Connection connection, String name) throws SQLException {
         return !isReserved(name) && !Sql.exists(connection, IS_TAKEN, name);
+    }
+
+    /** Returns {@code projekte-koln} for "Projekte Köln"; empty without a Latin, Greek or Cyrillic letter or digit. */
+    public static Optional<String> derive(String text) {
+        String spelled = LowerCase.of(Normalizer.normalize(text, Normalizer.Form.NFKD)).replaceAll("\\p{M}", "").chars()
+                .mapToObj(AccountNames::spell).collect(joining());
+        String name = CharMatcher.anyOf("._-").trimFrom(spelled.replaceAll("[^a-z0-9._]+", "-"));
+        return Optional.of(name.substring(0, Math.min(name.length(), MAX_DERIVED))).filter(any -> !name.isEmpty());
+    }
+
+    private static String spell(int letter) {
+        int index = LETTERS.indexOf(letter);
+        return index < 0 ? Character.toString(letter) : SPELLINGS.get(index);
     }
 
     /** Whether a name is free, and was not deleted in the last 30 days. */

@@ -156,6 +156,24 @@ public final class Accounts {
         return lock(connection, name);
     }
 
+    /**
+     * Returns a name that a new account or group can get, derived from a text in any script. It has a number at its
+     * end if the plain one is in use, or was in the last 30 days. "财务部" gives a name such as {@code id-150d75d}.
+     */
+    public static String freeName(Connection connection, String text) throws SQLException {
+        String wanted = AccountNames.derive(text).orElseGet(() -> "id-" + Integer.toHexString(text.hashCode()));
+        String name = wanted;
+        for (int number = 2; !AccountNames.mayRegister(connection, name); number++) {
+            name = wanted + number;
+        }
+        return name;
+    }
+
+    /** Returns a name like {@link #freeName(Connection, String)}, in a transaction of its own. */
+    public String freeName(String text) {
+        return database.autocommit(connection -> freeName(connection, text));
+    }
+
     /** Creates the account of a stranger, like {@link #create}. Throws FORBIDDEN unless registration is open. */
     public static Account register(Connection connection, Draft draft, String client) throws SQLException {
         if (Sql.first(connection, COUNT, row -> row.getLong(1)).orElseThrow() >= MAX_BY_REGISTRATION) {

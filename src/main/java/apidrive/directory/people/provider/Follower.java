@@ -92,7 +92,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
             throw FORBIDDEN.because("this drive has too many accounts; ask an administrator");
         }
         Account account = Accounts.create(connection, Accounts.Draft.person(
-                ExternalSignIn.freeName(connection, Names.ofPerson(person)), person.displayName(), Optional.empty()),
+                Accounts.freeName(connection, Names.ofPerson(person)), person.displayName(), Optional.empty()),
                 actor);
         Origins.setProvider(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), provider.id());
         return setAccount(person, Optional.of(account.id()), Optional.empty());

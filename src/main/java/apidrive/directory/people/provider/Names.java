@@ -1,15 +1,12 @@
 package apidrive.directory.people.provider;
 
-import java.text.Normalizer;
+import static apidrive.directory.people.account.AccountNames.derive;
+
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-import apidrive.common.text.LowerCase;
-import com.google.common.base.CharMatcher;
-
 /** Derives the names of accounts and groups from those that a provider has. */
 final class Names {
-    private static final int MAX_LENGTH = 56;  // leaves room for a number
     /** Entra ID sends groups as GUIDs or SIDs. A group cannot be renamed, so it must not get such a name. */
     private static final Pattern ID =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|S-1(-\\d+){2,15}");
@@ -26,12 +23,5 @@ final class Names {
     /** Returns {@code sales-europe} for {@code /Sales/Europe}; empty for an id. */
     static Optional<String> ofGroup(String group) {
         return ID.matcher(group).matches() ? Optional.empty() : derive(group);
-    }
-
-    private static Optional<String> derive(String text) {
-        String plain = LowerCase.of(Normalizer.normalize(text, Normalizer.Form.NFKD)).replace("ß", "ss")
-                .replaceAll("\\p{M}", "").replaceAll("[^a-z0-9._]+", "-");
-        String name = CharMatcher.anyOf("._-").trimFrom(plain);
-        return Optional.of(name.substring(0, Math.min(name.length(), MAX_LENGTH))).filter(any -> !name.isEmpty());
     }
 }

@@ -24,7 +24,6 @@ import apidrive.directory.people.credential.Sessions;
  * The calling method owns the transaction.
  */
 public final class ExternalSignIn {
-    private static final int MAX_NAME_LENGTH = 56;  // leaves room for a number
     private static final int MAX_DISPLAY_LENGTH = 64;
     private static final String HAS_EMAIL = "SELECT true FROM directory.account WHERE email = ?";
     private static final String IS_LINKED = "SELECT FROM directory.provider_link WHERE account = ?";
@@ -94,15 +93,6 @@ public final class ExternalSignIn {
         return Accounts.get(connection, name);
     }
 
-    /** Returns a name of at most 56 characters, with a number after it if it is in use, or was in the last 30 days. */
-    public static String freeName(Connection connection, String wanted) throws SQLException {
-        String name = wanted;
-        for (int number = 2; !AccountNames.mayRegister(connection, name); number++) {
-            name = wanted + number;
-        }
-        return name;
-    }
-
     /**
      * Creates an account without a password. Its name is derived from the e-mail address. Throws MALFORMED if another
      * account has that address: an address at a provider does not prove that the client owns the account.
@@ -115,9 +105,9 @@ public final class ExternalSignIn {
         }
         Optional<String> label = displayName.filter(text -> text.length() <= MAX_DISPLAY_LENGTH
                 && text.chars().noneMatch(Character::isISOControl));
-        String wanted = address.map(text -> text.split("[@+]", 2)[0]).flatMap(Account::parseName)
-                .filter(name -> name.length() <= MAX_NAME_LENGTH && !AccountNames.isReserved(name)).orElse("user");
-        return Accounts.register(connection, Accounts.Draft.person(freeName(connection, wanted), label, address),
-                client);
+        String wanted = address.map(text -> text.split("[@+]", 2)[0]).flatMap(AccountNames::derive)
+                .filter(name -> !AccountNames.isReserved(name)).orElse("user");
+        return Accounts.register(connection,
+                Accounts.Draft.person(Accounts.freeName(connection, wanted), label, address), client);
     }
 }

@@ -240,6 +240,15 @@ class AccountRowsTest {
                 .containsExactly(true, false);
     }
 
+    @Test
+    void derives_a_free_name_from_a_text_in_any_script() {
+        assertThat(List.of("Geschäftsführung", "Projekte Köln", "Бухгалтерия", "Πωλήσεις", "Ψώρα", "Ada", "Public"))
+                .map(accounts::freeName).containsExactly("geschaftsfuhrung", "projekte-koln", "bukhgalteriya",
+                        "poliseis", "psora", "ada2", "public2");
+        assertThat(List.of("财务部", "销售部")).map(accounts::freeName).doesNotHaveDuplicates()
+                .allMatch(name -> name.matches("id-[0-9a-f]+"));
+    }
+
     private UUID signIn() {
         return runner.inTransaction(connection -> Sessions.open(connection, "ada", ada, null, PROGRAM)).orElseThrow()
                 .secret().id();
