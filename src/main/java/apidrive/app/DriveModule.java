@@ -19,6 +19,7 @@ import apidrive.api.files.FileRoutes;
 import apidrive.api.files.FilesHandler;
 import apidrive.api.files.LinkHandler;
 import apidrive.api.files.PartRoutes;
+import apidrive.api.files.RestrictRoutes;
 import apidrive.api.files.ZipDownloads;
 import apidrive.api.s3.S3Protocol;
 import apidrive.api.s3.S3Storage;
@@ -69,6 +70,7 @@ import apidrive.directory.files.rewind.Rewinds;
 import apidrive.directory.files.trash.Trash;
 import apidrive.directory.files.trash.TrashCleanupJob;
 import apidrive.directory.people.account.Accounts;
+import apidrive.directory.people.account.RestrictedFolders;
 import apidrive.directory.people.credential.ConfiguredKey;
 import apidrive.directory.people.ldap.LdapJob;
 import apidrive.directory.protocols.dav.Resources;
@@ -166,7 +168,8 @@ final class DriveModule implements AutoCloseable {
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
                 new ZipDownloads(listing),
                 new Thumbnails(parsers, thumbnails, config.allowsUnconfinedConverters()), texts);
-        this.handlers = List.of(new FilesHandler(files, new PartRoutes(new SyncUploads(directory, database))),
+        this.handlers = List.of(new FilesHandler(files, new PartRoutes(new SyncUploads(directory, database)),
+                new RestrictRoutes(new RestrictedFolders(directory, database))),
                 new ChangesHandler(new ChangeFeed(database), access.authenticator()),
                 new LinkHandler(files, access.links(database), traffic.rateLimit()));
         this.blobs = new Blobs(drives, responder, access.authenticator(), config.protocols().sosStrict());

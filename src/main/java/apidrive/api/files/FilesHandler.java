@@ -39,10 +39,12 @@ import jakarta.servlet.http.HttpServletRequest;
 /** Serves files and folders by their paths or ids. */
 public final class FilesHandler extends FileRoutes {
     private final PartRoutes resumable;
+    private final RestrictRoutes restricted;
 
-    public FilesHandler(Parts parts, PartRoutes resumable) {
+    public FilesHandler(Parts parts, PartRoutes resumable, RestrictRoutes restricted) {
         super(parts);
         this.resumable = resumable;
+        this.restricted = restricted;
     }
 
     @Override
@@ -189,7 +191,7 @@ public final class FilesHandler extends FileRoutes {
                 .with("ETag", FileDocuments.tag(written.version())).with("Location", FileUrl.of(request.http(), path));
     }
 
-    /** Moves or copies a file or folder, moves it to the trash, restores or rewinds it, sets a date, or zips. */
+    /** Moves, copies, trashes, restores, rewinds or restricts a file or folder, sets a date, or zips. */
     private Answer change(FileRequest request, Drive drive, String secret) throws IOException {
         FilePath path = request.path();
         Precondition condition = request.condition();
@@ -224,8 +226,14 @@ public final class FilesHandler extends FileRoutes {
         if (request.has("rewind")) {
             return RewindRoutes.start(request, drive.past());
         }
-        throw MALFORMED.because(
-                "the query needs one of the parameters move, copy, trash, restore, rewind, touch and zip");
+        if (request.isSet("restrict")) {
+            return restricted.restrict(request, drive);
+        }
+        if (request.isSet("unrestrict")) {
+            return restricted.unrestrict(request, drive);
+        }
+        throw MALFORMED.because("the query needs one of the parameters move, copy, trash, restore, rewind, touch, "
+                + "restrict, unrestrict and zip");
     }
 
     private static FilePath restore(FileRequest request, Drive drive) {

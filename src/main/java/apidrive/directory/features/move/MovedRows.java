@@ -57,6 +57,11 @@ final class MovedRows {
                    modified_by, replaced_at, s3_id, s3_tags, s3_checksum, first_at, retired_at, sender
               FROM versions""";
 
+    @FunctionalInterface
+    interface BatchStep {
+        void on(List<UUID> contents) throws SQLException;
+    }
+
     private MovedRows() {
     }
 
@@ -68,13 +73,19 @@ final class MovedRows {
         Sql.run(tree.target().connection(), WRITE, tree.values());
     }
 
-    private static void addContents(MovedTree tree) throws SQLException {
-        try (PreparedStatement query = tree.target().connection().prepareStatement(CONTENTS)) {
+    static void addContents(MovedTree tree) throws SQLException {
+        eachBatch(tree, CONTENTS,
+                batch -> SharedContents.add(tree.target().connection(), tree.source(), tree.folder().space(), batch));
+    }
+
+    /** Runs a query for contents that begins with {@link MovedTree#WITH_MOVED}. */
+    static void eachBatch(MovedTree tree, String sql, BatchStep step) throws SQLException {
+        try (PreparedStatement query = tree.target().connection().prepareStatement(sql)) {
             query.setFetchSize(BATCH);
             Sql.bind(query, tree.values());
             try (ResultSet rows = query.executeQuery()) {
                 for (List<UUID> batch = nextBatch(rows); !batch.isEmpty(); batch = nextBatch(rows)) {
-                    SharedContents.add(tree.target().connection(), tree.source(), tree.folder().space(), batch);
+                    step.on(batch);
                 }
             }
         }

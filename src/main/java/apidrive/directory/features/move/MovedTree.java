@@ -27,7 +27,7 @@ record MovedTree(Change target, int source, Found folder, long entry, boolean ha
     /** Begins a statement for {@link #values}. The table {@code moved} has a row for each entry. */
     static final String WITH_MOVED = WITH_GIVEN + """
             moved AS NOT MATERIALIZED (
-                SELECT given.*, old, entry, parent, key, moved_at, since, is_returning
+                SELECT given.*, old, entry, parent, key, moved_at, since, is_returning, path
                   FROM given, LATERAL (SELECT * FROM directory.moved_entry WHERE space = target OFFSET 0) AS listed)
             """;
     /**

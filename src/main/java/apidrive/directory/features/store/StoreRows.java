@@ -25,6 +25,10 @@ public final class StoreRows {
             "SELECT FROM directory.store WHERE kind = 'object_store' AND NOT is_draining";
 
     private static final String SELECT = "SELECT " + COLUMNS + " FROM directory.store";
+    private static final String VISIBLE = """
+            WITH RECURSIVE around (space) AS (
+                SELECT ?::integer UNION SELECT mount.space FROM around, directory.restriction(around.space) AS mount)
+            %s WHERE space IN (TABLE around) OR space IS NULL ORDER BY name, store""".formatted(SELECT);
 
     private StoreRows() {
     }
@@ -44,10 +48,9 @@ public final class StoreRows {
                 StoreRows::store, space.orElse(0));
     }
 
-    /** Returns the stores of a space, the shared ones and the servers. */
+    /** Returns the stores of a space and of the groups around a restricted folder, the shared ones and the servers. */
     static List<Store> visibleTo(Connection connection, int space) throws SQLException {
-        return Sql.rows(connection, SELECT + " WHERE space = ? OR space IS NULL ORDER BY name, store",
-                StoreRows::store, space);
+        return Sql.rows(connection, VISIBLE, StoreRows::store, space);
     }
 
     static List<Store> usableBy(Connection connection, int space, Location location) throws SQLException {
