@@ -16,6 +16,7 @@ import { edit, mayEdit } from './editor/actions.js';
 import { saveDecrypted } from './encrypted.js';
 import { isFavourite, mayMark } from './favourites.js';
 import { isDeclined } from './mounts.js';
+import { managesRestricted, mayRestrict, restrict, showMembers, unrestrict } from './restrict.js';
 import { openRewind } from './rewind/dialog.js';
 
 /** @typedef {import('../shared/viewer.js').Action & {shortcut?: string, isMenuOnly?: boolean}} Action */
@@ -53,6 +54,8 @@ export function actionsFor(selected, view) {
   return offered([[
     isOneDownload && save && { label: 'Download', icon: 'download', run: () => save(items) },
     isOne && mayShare(first) && { label: 'Share', icon: 'link', run: () => share(first) },
+    isOne && mayRestrict(first)
+    && { label: 'Restrict access', icon: 'lock', isMenuOnly: true, run: () => restrict(first) },
     items.every(mayMark) && favouriteAction(items),
     isOne && !view.folder && foldersAbove(first).length > 0
     && { label: 'Show in folder', icon: 'folder', isMenuOnly: true, run: () => location.assign(hashInParent(first)) },
@@ -83,7 +86,12 @@ function mountActions(items) {
     ]]);
   }
   const mayChange = items.every((item) => mayMove(item) && item.mount.State === 'shown');
+  const isManaged = items.length === 1 && managesRestricted(items[0]);
   return offered([[
+    isManaged && { label: 'Change members', icon: 'people', isMenuOnly: true, run: () => showMembers(items[0]) },
+    isManaged
+    && { label: 'Open to the whole group again', icon: 'eye', isMenuOnly: true, run: () => unrestrict(items[0]) },
+  ], [
     mayChange && items.length === 1 && { label: 'Rename', icon: 'pen', shortcut: 'F2', run: () => rename(items[0]) },
     mayChange && { label: 'Move', icon: 'move', run: () => move(items) },
   ], [

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 
+import apidrive.testing.TestAccounts;
+import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
-/** Groups and shares among the files in the browser. */
+/** Groups, shares and restricted folders among the files in the browser. */
 class MountsPageIT extends DrivePageFixture {
     private static final String OF_JONAS = TestFiles.FILES + "jonas/";
 
@@ -61,5 +63,38 @@ class MountsPageIT extends DrivePageFixture {
         act("Bridge", "Remove from my files");
         awaitNames("own.txt");
         mara.put(FILES + "Work/Bridge/own.txt", "text").is(201);
+    }
+
+    @Test
+    void a_manager_restricts_a_folder_sees_its_members_and_opens_it_again() {
+        TestClient administrator = TestAccounts.administrator(node);
+        TestClient lena = TestAccounts.invite(administrator, "lena");
+        List.of("mara?role=manager", "jonas?role=editor", "lena?role=viewer")
+                .forEach(member -> administrator.status("PUT", "/api/admin/accounts/family/members/" + member));
+        administrator.ok("PUT", "/api/admin/spaces/family", "Quota", 1_000_000);
+        jonas.write(TestFiles.FILES + "family/Salaries/2027.txt", "text");
+        browser.open(node.uri("/drive/#files/family/"));
+        awaitNames("Salaries");
+
+        act("Salaries", "Restrict access");
+        browser.awaitElement(By.cssSelector("dialog input[value=lena]")).click();
+        browser.assertFitsAndIsAccessible("restrict");
+        browser.size(1280, 900);
+        browser.click("Restrict");
+        browser.awaitText("Restricted");
+
+        assertThat(lena.read(TestFiles.FILES + "family-salaries/2027.txt")).isEqualTo("text");
+        jonas.get(TestFiles.FILES + "family-salaries/2027.txt").is(404);
+        browser.click("Actions: Salaries");
+        browser.screenshot("restrict-menu");
+        browser.click("Change members");
+        browser.awaitText("Add a member");
+        assertThat(browser.text()).contains("Salaries", "lena").doesNotContain("jonas");
+
+        browser.open(node.uri("/drive/#files/family/"));
+        act("Salaries", "Open to the whole group again");
+        browser.assertFitsAndIsAccessible("unrestrict");
+        browser.click("Open to the group");
+        browser.await("the folder", () -> jonas.status("GET", TestFiles.FILES + "family/Salaries/2027.txt") == 200);
     }
 }
