@@ -3,7 +3,6 @@ package apidrive.app;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.api.accounts.AcceptedBucketResource;
@@ -78,6 +77,7 @@ import apidrive.directory.people.credential.Sessions;
 import apidrive.directory.people.factor.SecondFactors;
 import apidrive.directory.people.ldap.LdapSetup;
 import apidrive.directory.people.ldap.LdapSignIn;
+import apidrive.directory.people.mail.MailServers;
 import apidrive.directory.people.mail.MailStatus;
 import apidrive.directory.people.mail.PasswordMail;
 import apidrive.directory.people.provider.Providers;
@@ -118,7 +118,8 @@ final class AccessModule implements AutoCloseable {
     private final Grants grants;
     private final Search search;
     private final LdapSignIn ldap;
-    private final Optional<Mailer> mailer;
+    private final MailServers mailServers;
+    private final Mailer mailer;
 
     AccessModule(NodeContext context, ClientAddresses addresses, PolicyModule policy, BlockList blocks) {
         this.policy = policy;
@@ -132,7 +133,10 @@ final class AccessModule implements AutoCloseable {
         this.guesses = new PasswordThrottle(directory, clock);
         this.ldap = new LdapSignIn(directory, new Providers(directory, masterKey), clock);
         this.search = new Search(directory, policies(), blocks::isBlocked);
-        this.mailer = config.access().smtp().map(smtp -> new Mailer(smtp, new MailStatus(directory)));
+        this.mailServers = new MailServers(directory, masterKey, config.access().smtp());
+        // Pages ask whether the drive sends e-mail, also while the directory is down.
+        this.mailer = new Mailer(() -> context.directory().connection().isUp() ? mailServers.current()
+                : mailServers.ofSettings(), new MailStatus(directory));
         IdentitySource identities = IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
         this.authenticator = new Authenticator(identities, policies(), addresses, context.directory().connection(),
                 new NodeSessions(context.database()));
@@ -171,8 +175,7 @@ final class AccessModule implements AutoCloseable {
         return policy.policies();
     }
 
-    /** Is empty if the node has no mail server. */
-    Optional<Mailer> mailer() {
+    Mailer mailer() {
         return mailer;
     }
 
@@ -213,7 +216,7 @@ final class AccessModule implements AutoCloseable {
                 new SecondFactorResource(authenticator, sessions, passwords, secondFactors(database),
                         config.publicUrl()),
                 new SecondFactorAdminResource(database, secondFactors(database)),
-                new MailResource(passwordMail(database), new MailStatus(database)),
+                new MailResource(passwordMail(database), mailServers, new MailStatus(database)),
                 new ShareAdminResource(shares, new OldLinks(database)),
                 new AccountResource(authenticator, accounts, passwords, sessions, spaces),
                 new CredentialResource(authenticator, credentials, accessKeys(database),
@@ -228,8 +231,7 @@ final class AccessModule implements AutoCloseable {
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, new ShareUpdates(directory, database),
                         new LinkOwners(database), new Recipients(database), policies(), config.publicUrl(), clock),
-                new NewsResource(authenticator, new Notifications(database), new Alerts(database), accounts,
-                        mailer.isPresent()),
+                new NewsResource(authenticator, new Notifications(database), new Alerts(database), accounts, mailer),
                 new AlertResource(new Alerts(database)),
                 new SearchResource(authenticator, search, new Recipients(database)),
                 new ActorResource(authenticator, new Actors(database, clock)),
@@ -262,6 +264,6 @@ final class AccessModule implements AutoCloseable {
 
     @Override
     public void close() {
-        mailer.ifPresent(Mailer::close);
+        mailer.close();
     }
 }

@@ -52,10 +52,10 @@ final class BackupModule implements AutoCloseable {
     }
 
     /** For a full node only. */
-    void start(JobRunner jobs, Optional<Mailer> mailer) {
+    void start(JobRunner jobs, Mailer mailer) {
         jobs.start(job);
-        mailer.ifPresent(found -> jobs.start(new BackupMailJob(plans.database(),
-                context.directory().connection()::isUp, watch, found, context.config().publicUrl())));
+        jobs.start(new BackupMailJob(plans.database(), context.directory().connection()::isUp, watch, mailer,
+                context.config().publicUrl()));
         context.health().poll(Topic.BACKUP, watch::check);
         Gauge.builder("apidrive.backup.last.good.timestamp", watch::lastGoodSeconds).baseUnit("seconds")
                 .description("Time of the last good backup in seconds since 1970, or 0 if there is none")

@@ -210,9 +210,8 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new EndedSharesJob(lock.database())));
         jobs.add(lock.guard(new LdapJob(lock.database(), context.directory().masterKey())));
         jobs.add(lock.guard(new AlertJob(lock.database())));
-        access.mailer().ifPresent(mailer ->
-                jobs.add(new NewsMailJob(database, context.directory().connection()::isUp, mailer,
-                        config.publicUrl())));
+        jobs.add(new NewsMailJob(database, context.directory().connection()::isUp, access.mailer(),
+                config.publicUrl()));
         jobs.add(disk);
         jobs.add(inline);
         jobs.add(reads);

@@ -12,6 +12,7 @@ import apidrive.chunk.ChunkService;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.status.PeerHealth;
 import apidrive.cluster.transport.PeerRoute;
+import apidrive.common.health.Check;
 import apidrive.common.health.HealthChecks;
 import apidrive.common.health.Topic;
 import apidrive.common.job.JobRunner;
@@ -19,6 +20,7 @@ import apidrive.common.sql.Database;
 import apidrive.directory.dumps.LocalDumps;
 import apidrive.directory.dumps.RevivedPins;
 import apidrive.directory.people.ldap.LdapRun;
+import apidrive.directory.people.mail.MailServers;
 import apidrive.directory.people.mail.MailStatus;
 import apidrive.postgres.admin.SafetyMonitor;
 import apidrive.postgres.failover.PageReport;
@@ -81,8 +83,9 @@ final class HealthModule {
         health.poll(Topic.RESTORED_FILES, () -> DriveChecks.restoredFiles(new RevivedPins(directory).count()));
         health.poll(Topic.DRIVE_SIZE, () -> TestedSize.ofDrive(directory));
         health.poll(Topic.LDAP, () -> LdapRun.check(directory));
-        if (context.config().access().smtp().isPresent()) {
-            health.poll(Topic.MAIL, new MailStatus(directory)::check);
-        }
+        MailServers mail = new MailServers(directory, context.directory().masterKey(),
+                context.config().access().smtp());
+        health.poll(Topic.MAIL, () -> mail.current().isPresent() ? new MailStatus(directory).check()
+                : Check.ok("No mail server is set"));
     }
 }

@@ -25,7 +25,17 @@ public final class TestMailServer implements AutoCloseable {
 
     /** The settings of a node that uses this server. */
     public Map<String, String> settings() {
-        return Map.of("smtp-url", "smtp://127.0.0.1:" + setup.getPort(), "smtp-from", "drive@example.org");
+        return Map.of("smtp-url", "smtp://" + address(), "smtp-from", "drive@example.org");
+    }
+
+    /** The host and the port. */
+    public String address() {
+        return "127.0.0.1:" + setup.getPort();
+    }
+
+    /** Lets a user sign in. Clients that do not sign in can still send. */
+    public void addUser(String name, String password) {
+        server.setUser(name, password);
     }
 
     /** Returns the plain texts of the e-mails to an address, oldest first. */

@@ -3,6 +3,7 @@ package apidrive.api.accounts;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.mail.Mailer;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.identity.Account;
@@ -33,15 +34,15 @@ public final class NewsResource {
     private final Notifications notifications;
     private final Alerts alerts;
     private final Accounts accounts;
-    private final boolean hasMailServer;
+    private final Mailer mailer;
 
     public NewsResource(Authenticator authenticator, Notifications notifications, Alerts alerts, Accounts accounts,
-            boolean hasMailServer) {
+            Mailer mailer) {
         this.authenticator = authenticator;
         this.notifications = notifications;
         this.alerts = alerts;
         this.accounts = accounts;
-        this.hasMailServer = hasMailServer;
+        this.mailer = mailer;
     }
 
     @GET
@@ -72,7 +73,7 @@ public final class NewsResource {
         Notifications.Choice choice = notifications.choice(person);
         return new Document().with("MailsShares", choice.mailsShares()).with("MailsFiles", choice.mailsFiles())
                 .with("Email", accounts.findById(person).flatMap(Account::email).orElse(null))
-                .with("HasMailServer", hasMailServer)
+                .with("HasMailServer", mailer.hasServer())
                 .with("Muted", alerts.muted(person).stream().map(UUID::toString).toList());
     }
 

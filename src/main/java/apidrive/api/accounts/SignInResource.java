@@ -177,7 +177,7 @@ public final class SignInResource {
                 .with("IsSession", identity.flatMap(Identity::session).isPresent())
                 .with("Csrf", cookie.filter(any -> identity.isPresent() || needsFactor).map(AuthHeaders::csrfToken)
                         .orElse(null))
-                .with("NeedsSecondFactor", needsFactor).with("SendsMail", mail.mailer().isPresent())
+                .with("NeedsSecondFactor", needsFactor).with("SendsMail", mail.mailer().hasServer())
                 .with("PublicAccess", authenticator.publicAccess().text())
                 .with("Registration", authenticator.policy().isRegistrationOpen());
     }

@@ -15,7 +15,7 @@ import apidrive.directory.dumps.catalog.BackupStatus;
 
 /**
  * Tells the administrators when backups get into trouble, and again each week while that lasts. A new drive has a day
- * for its first backup. Each node with a mail server runs it. Links begin with {@code url}.
+ * for its first backup. Each full node runs it. Links begin with {@code url}.
  */
 public record BackupMailJob(Database database, BooleanSupplier isDirectoryUp, BackupWatch watch, Mailer mailer,
         URI url) implements Job {
@@ -37,7 +37,7 @@ public record BackupMailJob(Database database, BooleanSupplier isDirectoryUp, Ba
 
     @Override
     public Duration step(Instant now) {
-        if (isDirectoryUp.getAsBoolean()) {
+        if (isDirectoryUp.getAsBoolean() && mailer.hasServer()) {
             report(watch.check(), new BackupStatus(database));
         }
         return INTERVAL;

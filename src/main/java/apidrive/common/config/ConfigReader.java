@@ -8,7 +8,6 @@ import static apidrive.common.config.SettingValues.httpUrl;
 import static apidrive.common.config.SettingValues.name;
 
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-import apidrive.common.net.Hosts;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Chunk;
 
@@ -128,18 +126,11 @@ public final class ConfigReader {
         if (!values.text(SMTP_FROM).matches("[\\w.+-]+@[\\w.-]+")) {
             values.reject(SMTP_FROM, "must be an e-mail address", null);
         }
-        try {
-            URI url = new URI(values.text(SMTP_URL));
-            if (Hosts.isCanonical(url) && url.toString().matches("smtps?://([^:@]+@)?[^@/]+:\\d{1,5}")) {
-                return Optional.of(new NodeConfig.Smtp(url, values.password(SMTP_PASSWORD_FILE),
-                        values.text(SMTP_FROM)));
-            }
-        } catch (URISyntaxException e) {
-            // reported below, without the value, which may contain a password
+        Optional<URI> url = NodeConfig.Smtp.parseUrl(values.text(SMTP_URL));
+        if (url.isEmpty()) {
+            values.addError(name(SMTP_URL) + " " + NodeConfig.Smtp.URL_RULE);
         }
-        values.addError(name(SMTP_URL)
-                + " must be like smtps://USER@HOST:465, without a password; write @ in USER as %40");
-        return Optional.empty();
+        return url.map(one -> new NodeConfig.Smtp(one, values.password(SMTP_PASSWORD_FILE), values.text(SMTP_FROM)));
     }
 
     private NodeConfig.Network network(Path data) {

@@ -1,12 +1,15 @@
 package apidrive.common.config;
 
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
+import apidrive.common.net.Hosts;
 
 /**
  * The validated settings of a node. {@link Setting} documents their ranges and defaults.
@@ -84,6 +87,25 @@ public record NodeConfig(Path data, Serve serve, URI url, URI publicUrl, String 
 
     /** A mail server. The URL has a host, a port, and perhaps a user. {@link #toString()} hides the password. */
     public record Smtp(URI url, String password, String from) {
+        /** What {@link #parseUrl} accepts, as the end of a sentence. */
+        public static final String URL_RULE =
+                "must be like smtps://USER@HOST:465, without a password; write @ in USER as %40";
+
+        /** Is empty for a text that breaks the {@link #URL_RULE}. Do not repeat that text: it may hold a password. */
+        public static Optional<URI> parseUrl(String text) {
+            try {
+                return Optional.of(new URI(text)).filter(url -> Hosts.isCanonical(url) && url.getPort() <= 0xFFFF
+                        && text.matches("smtps?://([^:@]+@)?[^@/]+:\\d{1,5}"));
+            } catch (URISyntaxException e) {
+                return Optional.empty();
+            }
+        }
+
+        /** The host and the port. */
+        public String server() {
+            return url.getHost() + ":" + url.getPort();
+        }
+
         @Override
         public String toString() {
             return url.toString();

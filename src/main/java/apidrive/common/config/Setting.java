@@ -55,7 +55,8 @@ public enum Setting implements SettingName {
     CORS_ORIGINS("", "Origins whose pages may write, such as https://app.example.org, comma-separated, "
             + "or * for all; any origin may read public files"),
     SMTP_URL("", "Mail server for invitations and other e-mails: smtps://USER@HOST:465, or "
-            + "smtp://USER@HOST:587, which needs STARTTLS except on localhost; USER@ is optional; empty: no e-mail"),
+            + "smtp://USER@HOST:587, which needs STARTTLS except on localhost; USER@ is optional; "
+            + "empty: the one that is set on the admin page"),
     SMTP_PASSWORD_FILE("", "File with the password of the user in SMTP_URL"),
     SMTP_FROM("", "Sender address of outgoing e-mails"),
 

@@ -40,48 +40,25 @@ public final class Mailer implements AutoCloseable {
         void record(String recipient, Optional<String> failure);
     }
 
-    private final NodeConfig.Smtp smtp;
+    private final Supplier<Optional<NodeConfig.Smtp>> server;
     private final Listener listener;
-    private final Session session;
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(MAX_WAITING), task -> new Thread(task, "apidrive-mail"));
 
-    public Mailer(NodeConfig.Smtp smtp, Listener listener) {
-        this.smtp = smtp;
+    /** Asks {@code server} for each e-mail, so the mail server can change while the node runs. */
+    public Mailer(Supplier<Optional<NodeConfig.Smtp>> server, Listener listener) {
+        this.server = server;
         this.listener = listener;
-        boolean isTls = smtp.url().getScheme().equals("smtps");
-        String needsStartTls = String.valueOf(!isTls && !LOOPBACK.contains(smtp.url().getHost()));
-        Properties properties = new Properties();
-        properties.putAll(Map.of("mail.from", smtp.from(),
-                "mail.smtp.host", smtp.url().getHost(), "mail.smtp.port", String.valueOf(smtp.url().getPort()),
-                "mail.smtp.ssl.enable", String.valueOf(isTls), "mail.smtp.ssl.checkserveridentity", "true",
-                "mail.smtp.starttls.enable", needsStartTls, "mail.smtp.starttls.required", needsStartTls,
-                "mail.smtp.connectiontimeout", TIMEOUT_MILLIS,
-                "mail.smtp.socketFactory", new SmtpSockets(), "mail.smtp.socketFactory.fallback", "false"));
-        this.session = Session.getInstance(properties);
     }
 
-    /** The host and port of the mail server. */
-    public String server() {
-        return smtp.url().getHost() + ":" + smtp.url().getPort();
-    }
-
-    /** The address of the sender. */
-    public String from() {
-        return smtp.from();
+    /** Whether a mail server is set. The caller must hold no database connection. */
+    public boolean hasServer() {
+        return server.get().isPresent();
     }
 
     /** Sends an e-mail and waits; returns why it failed, or empty. The caller must hold no database connection. */
     public Optional<String> send(Mail mail) {
-        Optional<String> failure = Optional.empty();
-        try {
-            Transport.send(message(mail), smtp.url().getUserInfo(), smtp.password());
-        } catch (MessagingException e) {
-            failure = Optional.of(describe(e));
-            LOG.warn("e-mail not sent server={} cause={}", server(), failure.get());
-        }
-        listener.record(mail.to(), failure);
-        return failure;
+        return server.get().map(smtp -> send(mail, smtp)).orElse(Optional.of("no mail server is set"));
     }
 
     /** Calls {@code mail} later, and sends its result. Returns false if too many e-mails are waiting. */
@@ -103,6 +80,18 @@ public final class Mailer implements AutoCloseable {
         }
     }
 
+    private Optional<String> send(Mail mail, NodeConfig.Smtp smtp) {
+        Optional<String> failure = Optional.empty();
+        try {
+            Transport.send(message(mail, smtp), smtp.url().getUserInfo(), smtp.password());
+        } catch (MessagingException e) {
+            failure = Optional.of(describe(e, smtp.server()));
+            LOG.warn("e-mail not sent server={} cause={}", smtp.server(), failure.get());
+        }
+        listener.record(mail.to(), failure);
+        return failure;
+    }
+
     private void sendInBackground(Supplier<Optional<Mail>> mail) {
         try {
             mail.get().ifPresent(this::send);
@@ -112,16 +101,29 @@ public final class Mailer implements AutoCloseable {
     }
 
     /** The innermost cause has the answer of the server, or what is wrong with the connection. */
-    private String describe(MessagingException failure) {
+    private static String describe(MessagingException failure, String server) {
         Throwable cause = Throwables.getRootCause(failure);
         String step = failure instanceof AuthenticationFailedException ? " refused the user or its password: "
                 : cause instanceof UnknownHostException ? " has an unknown host: " : " did not take the e-mail: ";
-        String text = (server() + step + cause.getMessage()).strip().replaceAll("\\p{Cntrl}", " ");
+        String text = (server + step + cause.getMessage()).strip().replaceAll("\\p{Cntrl}", " ");
         return text.substring(0, Math.min(text.length(), MAX_FAILURE_LENGTH));
     }
 
-    private MimeMessage message(Mail mail) throws MessagingException {
-        MimeMessage message = new MimeMessage(session);
+    private static Session session(NodeConfig.Smtp smtp) {
+        boolean isTls = smtp.url().getScheme().equals("smtps");
+        String needsStartTls = String.valueOf(!isTls && !LOOPBACK.contains(smtp.url().getHost()));
+        Properties properties = new Properties();
+        properties.putAll(Map.of("mail.from", smtp.from(),
+                "mail.smtp.host", smtp.url().getHost(), "mail.smtp.port", String.valueOf(smtp.url().getPort()),
+                "mail.smtp.ssl.enable", String.valueOf(isTls), "mail.smtp.ssl.checkserveridentity", "true",
+                "mail.smtp.starttls.enable", needsStartTls, "mail.smtp.starttls.required", needsStartTls,
+                "mail.smtp.connectiontimeout", TIMEOUT_MILLIS,
+                "mail.smtp.socketFactory", new SmtpSockets(), "mail.smtp.socketFactory.fallback", "false"));
+        return Session.getInstance(properties);
+    }
+
+    private static MimeMessage message(Mail mail, NodeConfig.Smtp smtp) throws MessagingException {
+        MimeMessage message = new MimeMessage(session(smtp));
         message.setFrom(smtp.from());
         message.setRecipients(Message.RecipientType.TO, mail.to());
         message.setSubject(mail.subject(), UTF_8.name());

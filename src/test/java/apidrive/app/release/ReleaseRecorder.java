@@ -7,7 +7,6 @@ import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -51,10 +50,12 @@ public final class ReleaseRecorder {
         SecretFile.create(release.masterKey(), List.of(Secret.random()));
         SecretFile.create(release.networkKey(), List.of(Secret.random()));
         try (TestDatabase database = TestDatabase.migrated(); TestMailServer mail = new TestMailServer()) {
-            Map<String, String> settings = new HashMap<>(release.settings());
-            settings.putAll(mail.settings());
-            try (TestNode node = TestNode.start(database, settings)) {
-                storeAndBackUp(new SampleDrive(node, release, false));
+            mail.addUser("drive", "secret");
+            try (TestNode node = TestNode.start(database, release.settings())) {
+                SampleDrive drive = new SampleDrive(node, release, false);
+                drive.admin().ok("PUT", "mail", "SmtpUrl", "smtp://drive@" + mail.address(), "Password", "secret",
+                        "From", "drive@example.org");
+                storeAndBackUp(drive);
             }
             database.execute("TRUNCATE apidrive.directory_dump CASCADE");  // large, and the backup has one
             database.execute("TRUNCATE apidrive.chunk_sum, apidrive.chunk_change");  // loading the chunks makes them

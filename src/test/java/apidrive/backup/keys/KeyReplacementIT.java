@@ -39,6 +39,7 @@ class KeyReplacementIT {
             SELECT encrypted_key FROM directory.identity UNION ALL SELECT secret FROM directory.share
              UNION ALL SELECT secret FROM directory.second_factor
              UNION ALL SELECT secret_key FROM directory.backup_plan
+             UNION ALL SELECT password FROM directory.mail_server
              UNION ALL SELECT encrypted_secret FROM directory.credential WHERE encrypted_secret IS NOT NULL""";
 
     @TempDir
@@ -50,6 +51,8 @@ class KeyReplacementIT {
             TestClient admin = adminSession(a);
             TestClient ada = invite(administrator(a), "ada");
             await().until(() -> TestClient.of(b).get("/api/drive/servers?state=active").documents().size() == 3);
+            administrator(a).ok("PUT", "/api/admin/mail", "SmtpUrl", "smtp://drive@127.0.0.1:1", "Password", "secret",
+                    "From", "drive@example.org");
             ada.put(FILES + "shared", "text").is(201);
             ada.ok("POST", "/api/drive/shares", "Space", "ada", "Path", "shared");
             ada.ok("POST", "/api/drive/account/credentials", "Name", "backup", "Kind", "access-key");
@@ -76,7 +79,7 @@ class KeyReplacementIT {
 
             MasterKey master = NodeKeys.read(config("a", a)).master().orElseThrow();
             assertThat(master.ring().all()).hasSize(1);
-            assertThat(a.directory().texts(SECRETS)).hasSize(5).allMatch(secret -> master.decrypt(secret).isPresent());
+            assertThat(a.directory().texts(SECRETS)).hasSize(6).allMatch(secret -> master.decrypt(secret).isPresent());
             assertThat(admin.get("master-key").text()).contains("\"IsSaved\":false");
             assertThatThrownBy(new KeyReplacement(config("c", a), List.of())::status).as("the old network key")
                     .hasMessageContaining("No server with these keys");

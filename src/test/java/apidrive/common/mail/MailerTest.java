@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.util.Optional;
 
 import apidrive.common.config.NodeConfig;
 import org.junit.jupiter.api.Test;
@@ -25,8 +26,8 @@ class MailerTest {
 
     private static String failure(String scheme, String greeting) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
-                Mailer mailer = new Mailer(new NodeConfig.Smtp(URI.create(scheme + "://127.0.0.1:"
-                        + server.getLocalPort()), null, "drive@example.org"), (recipient, failure) -> { })) {
+                Mailer mailer = new Mailer(() -> Optional.of(new NodeConfig.Smtp(URI.create(scheme + "://127.0.0.1:"
+                        + server.getLocalPort()), null, "drive@example.org")), (recipient, failure) -> { })) {
             new Thread(() -> greet(server, greeting)).start();
             return mailer.send(new Mail("ada@example.org", "Hello", "Hello")).orElseThrow();
         }

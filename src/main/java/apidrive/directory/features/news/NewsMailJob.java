@@ -105,6 +105,9 @@ public final class NewsMailJob implements Job {
         if (waiting.get() > 0 || !isDirectoryUp.getAsBoolean()) {
             return BUSY;
         }
+        if (!mailer.hasServer()) {
+            return IDLE;
+        }
         List<Map.Entry<UUID, String>> alerted =
                 database.rows(DUE_ALERTS, row -> Map.entry(Sql.uuid(row), row.getString(2)));
         alerted.forEach(person -> offer(connection -> claimAlerts(connection, person.getKey(), person.getValue())));

@@ -21,11 +21,9 @@ import apidrive.directory.people.signin.Passwords;
 /**
  * Sends invitations, and links for forgotten passwords. Thread-safe.
  *
- * @param mailer empty if the node has no mail server
- * @param url    the public URL of the drive
+ * @param url the public URL of the drive
  */
-public record PasswordMail(Optional<Mailer> mailer, Accounts accounts, Passwords passwords, LoginThrottle throttle,
-        URI url) {
+public record PasswordMail(Mailer mailer, Accounts accounts, Passwords passwords, LoginThrottle throttle, URI url) {
 
     /** Returns the address of the page that uses a link. */
     public String urlOf(PasswordLinks.Link link) {
@@ -34,7 +32,7 @@ public record PasswordMail(Optional<Mailer> mailer, Accounts accounts, Passwords
 
     /** Sends an invitation, and waits for the mail server. Returns why it failed, or empty. */
     public Optional<String> sendInvitation(Account account, String email, PasswordLinks.Link link) {
-        return send(new Mail(email, "You are invited to API Drive",
+        return mailer.send(new Mail(email, "You are invited to API Drive",
                 "Hello " + account.displayName() + ",",
                 "An administrator has created an account for you on " + url.getHost() + ", where you can store and "
                         + "share files. Open this link to choose your password. It works once, within a week.",
@@ -44,7 +42,7 @@ public record PasswordMail(Optional<Mailer> mailer, Accounts accounts, Passwords
 
     /** Sends an e-mail that only shows that e-mail works. Returns why it failed, or empty. Throws MALFORMED. */
     public Optional<String> sendTest(String address) {
-        return send(new Mail(Account.requireEmail(address), "API Drive can send e-mail",
+        return mailer.send(new Mail(Account.requireEmail(address), "API Drive can send e-mail",
                 "An administrator has sent this test. Links in the e-mails of this drive begin with:", url + "/"));
     }
 
@@ -57,20 +55,17 @@ public record PasswordMail(Optional<Mailer> mailer, Accounts accounts, Passwords
     public void sendReset(String typed, String client,
             BiFunction<Account, PasswordLinks.Link, List<String>> postscript) {
         String email = Account.requireEmail(typed);
-        Mailer sender = mailer.orElseThrow(() ->
-                NOT_READY.because("this server sends no e-mail; ask an administrator for a reset link"));
+        if (!mailer.hasServer()) {
+            throw NOT_READY.because("this server sends no e-mail; ask an administrator for a reset link");
+        }
         throttle.count("requests for reset links", client);
         throttle.countMail(email);
-        boolean isQueued = sender.offer(() -> accounts.findByResetEmail(email)
+        boolean isQueued = mailer.offer(() -> accounts.findByResetEmail(email)
                 .filter(account -> account.hasPassword() && !account.isDisabled())
                 .flatMap(account -> reset(account, client, postscript)));
         if (!isQueued) {
             throw BUSY.because("too many e-mails are waiting", Duration.ofMinutes(1));
         }
-    }
-
-    private Optional<String> send(Mail mail) {
-        return mailer.isPresent() ? mailer.get().send(mail) : Optional.of("no mail server is set");
     }
 
     /**

@@ -15,7 +15,7 @@ public record AccountMail(PasswordMail mail) {
         Optional<Mail> welcome = account.email().map(address -> new Mail(address, "Your API Drive account",
                 "Your API Drive account \"" + account.name() + "\" is ready. Sign in here:", mail.url() + "/account/",
                 "If you did not expect this account, ignore this e-mail."));
-        mail.mailer().ifPresent(mailer -> mailer.offer(() -> welcome));
+        mail.mailer().offer(() -> welcome);
     }
 
     /** Sends {@linkplain PasswordMail#sendReset a reset link}, with the two values that an app asks for. */

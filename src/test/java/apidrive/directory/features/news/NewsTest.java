@@ -59,8 +59,8 @@ class NewsTest {
         admin = administrator(node);
         stranger = TestClient.of(node);
         ada = person("ada");
-        mailer = new Mailer(new NodeConfig.Smtp(URI.create("smtp://127.0.0.1:" + setup.getPort()), null,
-                "drive@example.org"), new MailStatus(new Database(node.directory().runner())));
+        mailer = new Mailer(() -> Optional.of(new NodeConfig.Smtp(URI.create("smtp://127.0.0.1:" + setup.getPort()),
+                null, "drive@example.org")), new MailStatus(new Database(node.directory().runner())));
         job = new NewsMailJob(new Database(node.directory().runner()), () -> true, mailer, URL);
     }
 
