@@ -13,3 +13,29 @@ COMMENT ON COLUMN directory.mail_server.url IS 'smtps://USER@HOST:PORT or smtp:/
 COMMENT ON COLUMN directory.mail_server.password IS
     'Password of the user, encrypted with the master key (JWE, RFC 7516); null: there is no user';
 COMMENT ON COLUMN directory.mail_server.sender IS 'Address from which e-mails are sent';
+
+-- A link works only while its owner may make links.
+
+ALTER TABLE directory.policy ADD COLUMN link_groups uuid[];
+
+COMMENT ON COLUMN directory.policy.link_groups IS
+    'The groups that may own links, with their members; some may be deleted by now. Null: all may; empty: none';
+
+CREATE FUNCTION directory.may_link(owner uuid) RETURNS boolean LANGUAGE plpgsql STABLE
+SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
+BEGIN
+    RETURN EXISTS (
+        SELECT FROM directory.policy
+         WHERE only_one AND (link_groups IS NULL OR owner = ANY (link_groups) OR EXISTS (
+               SELECT FROM directory.membership WHERE member = owner AND group_id = ANY (link_groups))));
+END
+$$;
+
+COMMENT ON FUNCTION directory.may_link(uuid) IS
+    'Whether administrators allow links to an account or group now; null stands for a token, which is in no group';
+
+CREATE OR REPLACE VIEW directory.right_in_force AS
+SELECT * FROM directory.right AS granted
+ WHERE (ends_at IS NULL OR ends_at > now()) AND (NOT directory.is_link(subject) OR (
+       SELECT directory.may_share(creator, space) AND directory.may_link(creator) FROM directory.share
+        WHERE (space, entry, subject) = (granted.space, granted.entry, granted.subject)) IS NOT FALSE);

@@ -39,8 +39,11 @@ export async function openShareDialog(target) {
     tab.setAttribute('aria-pressed', index === chosen);
     panels[index].hidden = index !== chosen;
   });
-  choose(0);
-  dialog.show(el('div', { class: 'tabs' }, tabs), ...panels, existing);
+  choose(rules.MayLink ? 0 : 1);
+  dialog.show(rules.MayLink
+    ? el('div', { class: 'tabs' }, tabs)
+    : el('p', { class: 'soft' }, 'Your administrator does not allow you to make links. You can share with colleagues.'),
+    rules.MayLink && panels[0], panels[1], existing);
   showExisting(existing, target, rules);
   return dialog.closed;
 }

@@ -6,7 +6,7 @@ import { plural, until } from '../shared/format.js';
 import { VERBATIM, endField, endsAt, field, inputOf, option, valuesOf } from '../shared/forms.js';
 import { isFolder } from '../shared/shares.js';
 
-export const NO_RULES = { LinksNeedPassword: false, MaxLinkDays: null };
+export const NO_RULES = { LinksNeedPassword: false, MaxLinkDays: null, MayLink: true };
 
 const READ = ['see read', 'See and download'];
 const ADD = ['see read add', 'See, download and add files'];

@@ -13,6 +13,7 @@ const AUDIENCES = new Map([['everybody', 'Anyone'], ['all accounts', 'All accoun
 /** The badge and the explanation of each state in which a share gives no access. */
 const PROBLEMS = {
   stopped: ['Stopped', ({ CreatedBy }) => `${CreatedBy} may no longer share this`],
+  forbidden: ['Stopped', ({ CreatedBy }) => `administrators do not allow links of ${CreatedBy}`],
   ended: ['Ended', ({ EndsAt }) => `ended on ${exactTime(EndsAt)}`],
   'used-up': ['Ended', ({ MaxDownloads }) => `has reached its limit of ${plural(MaxDownloads, 'download')}`],
   'in-trash': ['Not working', () => 'in the trash'],

@@ -1,7 +1,8 @@
-// What is demanded of links, and the older links that do not meet it.
+// Who may make links, what is demanded of them, and the older links that do not meet it.
 
 import { plural } from '../../../shared/format.js';
 import { button, confirmAction, field, form, option, submit } from '../../../shared/forms.js';
+import { tickList } from '../../../shared/ticks.js';
 import * as api from '../../api.js';
 import { card, el, intro } from '../../dom.js';
 
@@ -9,8 +10,10 @@ export const links = {
   title: 'Links',
   help: 'docs/administer/public-access.html#set-rules-for-links',
   async show(view, { notify, reload }) {
-    const [policy, { Count }] = await Promise.all([api.get('policy'), api.get('shares/old-links')]);
+    const [policy, { Count }, accounts] = await Promise.all(['policy', 'shares/old-links', 'accounts'].map(api.get));
+    const makers = makersField(policy.LinkGroups, accounts.filter(({ IsGroup }) => IsGroup));
     const choices = form([
+      ...makers.elements,
       option('Each link needs a password', { type: 'checkbox', name: 'password', checked: policy.LinksNeedPassword }),
       field('Longest lifetime in days', {
         name: 'days',
@@ -20,10 +23,11 @@ export const links = {
         placeholder: 'No limit',
         value: policy.MaxLinkDays,
       }, 'Each link then ends within this time. Its owner can extend it by editing it.'),
-      el('p', { class: 'hint' }, 'The rules apply to new links, and to links that are extended or get more rights. '
-        + 'Links that exist keep working until you end them here.'),
+      el('p', { class: 'hint' }, 'Password and lifetime apply to new links, and to links that are extended or get '
+        + 'more rights. Links that exist keep working until you end them here.'),
     ], [submit('Save')], async (values) => {
       await api.put('policy', {
+        LinkGroups: makers.chosen(values),
         LinksNeedPassword: 'password' in values,
         MaxLinkDays: values.days ? Number(values.days) : null,
       });
@@ -48,3 +52,27 @@ export const links = {
             el('div', { class: 'buttons' }, button('End these links', end, 'danger')))));
   },
 };
+
+/** Returns {elements, chosen}. `ids`, and the result of `chosen(values)`, are as the policy's LinkGroups. */
+function makersField(ids, groups) {
+  const list = tickList('Groups',
+    groups.map(({ Id, DisplayName }) => ({ Id, label: DisplayName, hints: [], isTicked: ids?.includes(Id) })));
+  const some = ids?.length > 0 ? 'groups' : 'nobody';
+  const current = ids ? some : 'everybody';
+  const choice = (value, label) =>
+    option(label, { type: 'radio', name: 'makers', value, checked: value === current, change: () => show(value) });
+  const show = (value) => {
+    list.element.hidden = value !== 'groups';
+  };
+  show(current);
+  return {
+    elements: [
+      el('fieldset', {}, el('legend', {}, 'Who may make links?'), choice('everybody', 'Everybody'),
+        groups.length > 0 && choice('groups', 'Only the members of some groups'), choice('nobody', 'Nobody')),
+      list.element,
+      el('p', { class: 'hint' }, 'A link works only while its owner may make links. So the links of all others stop '
+        + 'at once, and work again when you allow them.'),
+    ],
+    chosen: (values) => ({ everybody: null, groups: list.ticked().map(({ Id }) => Id), nobody: [] })[values.makers],
+  };
+}

@@ -55,6 +55,8 @@ record AdminPictures(Page page, Stage stage) {
                 .size(1100, 800).window());
         pictures.put("administer-email", () -> admin("settings/mail").fill("email", "mara@example.org")
                 .size(1100, 660).window());
+        pictures.put("administer-links", () -> admin("settings/links").click("Only the members of some groups")
+                .size(1100, 660).window());
         pictures.put("administer-public-access", () -> admin("settings/rules").click("Only open the links")
                 .size(1100, 650).window());
         pictures.put("administer-storage", () -> storage().click("Choose where files go").see("Whole copies")

@@ -54,7 +54,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new ShareProperties(database, url),
                 new FileProperties()));
         return new SyncProtocol(List.of(
-                new ServerRoutes(access.policies()),
+                new ServerRoutes(access.policies(), access.shares(directory, database)),
                 new LoginRoutes(access.devices(database), new Credentials(database)),
                 new WipeRoutes(new Clients(database)),
                 new UserRoutes(new Profiles(database)),

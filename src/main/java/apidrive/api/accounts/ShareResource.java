@@ -112,12 +112,12 @@ public final class ShareResource {
         return describe(share, shares.secret(share, caller), shares.accessOf(caller));
     }
 
-    /** Says what administrators demand of links. */
+    /** Says what administrators demand of links, and whether the caller may make any. */
     @GET
     @Path("shares/rules")
     public Document rules(@Context HttpServletRequest request) {
-        authenticator.requireAccountOrAdministrator(request);
-        return policies.current().links().addTo(new Document());
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
+        return policies.current().links().addTo(new Document()).with("MayLink", shares.accessOf(caller).mayLink());
     }
 
     @GET

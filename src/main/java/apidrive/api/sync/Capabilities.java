@@ -16,25 +16,25 @@ final class Capabilities {
     private Capabilities() {
     }
 
-    static Document all(LinkRules links) {
+    static Document all(LinkRules links, boolean mayLink) {
         return new Document()
                 .with("core", new Document().with("pollinterval", POLL_INTERVAL.toMillis())
                         .with("webdav-root", "remote.php/webdav"))
                 .with("checksums", new Document().with("supportedTypes", List.of("SHA1", "SHA256", "MD5", "ADLER32"))
                         .with("preferredUploadType", "SHA1"))
-                .with("files_sharing", sharing(links))
+                .with("files_sharing", sharing(links, mayLink))
                 .with("dav", dav())
                 .with("files", files());
     }
 
-    private static Document sharing(LinkRules links) {
+    private static Document sharing(LinkRules links, boolean mayLink) {
         boolean needsEnd = links.maxDays().isPresent();
         Document end = new Document().with("enabled", needsEnd).with("enforced", needsEnd);
         links.maxDays().ifPresent(days -> end.with("days", days));
         return new Document().with("api_enabled", true).with("default_permissions", READ_AND_SHARE)
                 .with("resharing", false).with("group_sharing", true)
                 .with("user", new Document().with("send_mail", false))
-                .with("public", new Document().with("enabled", true).with("multiple_links", true)
+                .with("public", new Document().with("enabled", mayLink).with("multiple_links", true)
                         .with("upload", true).with("upload_files_drop", true).with("send_mail", false)
                         .with("password", new Document().with("enforced", links.needsPassword()))
                         .with("expire_date", end));

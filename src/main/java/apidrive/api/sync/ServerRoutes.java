@@ -1,16 +1,20 @@
 package apidrive.api.sync;
 
 import java.util.Map;
+import java.util.Optional;
 
 import apidrive.api.sync.ocs.Ocs;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.directory.features.policy.LinkRules;
 import apidrive.directory.features.policy.Policies;
+import apidrive.directory.features.share.Shares;
 import apidrive.http.Answer;
+import apidrive.http.auth.Authenticator;
 import apidrive.http.route.Route;
 
 /** Says what this server is, and what it can do. None of that is secret, so these routes need no sign-in. */
-public record ServerRoutes(Policies policies) implements SyncRoutes {
+public record ServerRoutes(Policies policies, Shares shares) implements SyncRoutes {
     /** The version of Nextcloud whose protocol this is. The apps warn of old ones, so raise it now and then. */
     private static final int MAJOR = 32;
     private static final String VERSION = MAJOR + ".0.0";
@@ -41,7 +45,14 @@ public record ServerRoutes(Policies policies) implements SyncRoutes {
         call.requireMethod("GET", "HEAD");
         Document version = new Document().with("major", MAJOR).with("minor", 0).with("micro", 0)
                 .with("string", VERSION).with("edition", "").with("extendedSupport", false);
-        return Ocs.ok(new Document().with("version", version)
-                .with("capabilities", Capabilities.all(policies.current().links())), call.http());
+        LinkRules links = policies.current().links();
+        Document capabilities = Capabilities.all(links, links.groups().isEmpty() || mayLink(call));
+        return Ocs.ok(new Document().with("version", version).with("capabilities", capabilities), call.http());
+    }
+
+    private boolean mayLink(SyncCall call) {
+        Authenticator authenticator = call.authenticator();
+        return shares.accessOf(authenticator.caller(call.http(), authenticator.find(call.http()), Optional.empty()))
+                .mayLink();
     }
 }

@@ -78,7 +78,7 @@ public final class AccountAdminResource {
                 .with("Used", facts.used()).with("Quota", facts.quota().orElse(null))
                 .with("Provider", facts.provider().orElse(null)).with("IsPaused", facts.isPaused())
                 .with("SignedInAt", facts.signedInAt().orElse(null)).with("LockedAt", facts.lockedAt().orElse(null))
-                .with("CreatedAt", account.createdAt());
+                .with("CreatedAt", account.createdAt()).with("Id", account.id().toString());
     }
 
     /** Creates a group, or an account and its invitation. Changes the {@code Policy} in the same transaction. */

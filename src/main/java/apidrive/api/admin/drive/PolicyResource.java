@@ -48,6 +48,7 @@ public final class PolicyResource {
         return new Fields(body).only(DrivePolicy.PUBLIC_ACCESS, DrivePolicy.OLDER_PROTOCOLS, DrivePolicy.REGISTRATION,
                 DrivePolicy.DEFAULT_QUOTA, DrivePolicy.PEOPLE_ADD_STORES, DrivePolicy.PUBLIC_BUCKETS,
                 DrivePolicy.MAX_RETENTION_DAYS, DrivePolicy.LINKS_NEED_PASSWORD, DrivePolicy.MAX_LINK_DAYS,
-                DrivePolicy.SEARCH_IN_CONTENTS, DrivePolicy.MAX_FILES, DrivePolicy.READ_LOG_DAYS).document();
+                DrivePolicy.SEARCH_IN_CONTENTS, DrivePolicy.MAX_FILES, DrivePolicy.READ_LOG_DAYS,
+                DrivePolicy.LINK_GROUPS).document();
     }
 }

@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
     "Each line has the id of a share, its path, its link or recipient, its rights and its limits."})
 public final class SharesCommand extends Subcommand {
     private static final Map<String, String> PROBLEMS = Map.of("stopped", "stopped: its owner may no longer share",
+            "forbidden", "stopped: its owner may not make links",
             "ended", "ended", "used-up", "used up", "in-trash", "in the trash", "disabled", "the account is disabled");
 
     @Option(names = "--with-me", description = "List what others share with you and your groups.")

@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 import apidrive.common.config.ProtocolName;
 import apidrive.common.config.PublicAccess;
@@ -52,6 +53,7 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
     public static final String MAX_RETENTION_DAYS = "MaxRetentionDays";
     public static final String LINKS_NEED_PASSWORD = "LinksNeedPassword";
     public static final String MAX_LINK_DAYS = "MaxLinkDays";
+    public static final String LINK_GROUPS = "LinkGroups";
     public static final String SEARCH_IN_CONTENTS = "SearchInContents";
     public static final String MAX_FILES = "MaxFiles";
     public static final String READ_LOG_DAYS = "ReadLogDays";
@@ -82,6 +84,7 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 .with(DEFAULT_QUOTA, defaultQuota.orElse(null)).with(PEOPLE_ADD_STORES, mayPeopleAddStores)
                 .with(PUBLIC_BUCKETS, allowsPublicBuckets).with(MAX_RETENTION_DAYS, maxRetentionDays)
                 .with(SEARCH_IN_CONTENTS, searchesContents).with(MAX_FILES, maxFiles)
+                .with(LINK_GROUPS, links.groups().map(ids -> ids.stream().map(UUID::toString).toList()).orElse(null))
                 .with(READ_LOG_DAYS, readLogDays));
     }
 
@@ -96,7 +99,8 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
                 flag(changes, PUBLIC_BUCKETS).orElse(allowsPublicBuckets),
                 days(changes, MAX_RETENTION_DAYS).orElse(maxRetentionDays),
                 new LinkRules(flag(changes, LINKS_NEED_PASSWORD).orElse(links.needsPassword()),
-                        has(changes, MAX_LINK_DAYS) ? days(changes, MAX_LINK_DAYS) : links.maxDays()),
+                        has(changes, MAX_LINK_DAYS) ? days(changes, MAX_LINK_DAYS) : links.maxDays(),
+                        has(changes, LINK_GROUPS) ? changes.get(LINK_GROUPS).map(DrivePolicy::ids) : links.groups()),
                 flag(changes, SEARCH_IN_CONTENTS).orElse(searchesContents),
                 changes.get(MAX_FILES).map(value -> number(MAX_FILES, value, 1, Long.MAX_VALUE)).orElse(maxFiles),
                 changes.get(READ_LOG_DAYS).map(value -> (int) number(READ_LOG_DAYS, value, 0, MAX_DAYS))
@@ -134,6 +138,14 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
         }
         throw MALFORMED.because(
                 OLDER_PROTOCOLS + " must be a list with any of " + String.join(", ", ProtocolName.OLDER_SYSTEMS));
+    }
+
+    private static List<UUID> ids(Object value) {
+        if (value instanceof List<?> list && list.stream().map(String::valueOf)
+                .allMatch(id -> id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"))) {
+            return list.stream().map(String::valueOf).map(UUID::fromString).toList();
+        }
+        throw MALFORMED.because(LINK_GROUPS + " must be a list with the ids of groups, or null for all accounts");
     }
 
     private static Optional<Integer> days(Document changes, String member) {

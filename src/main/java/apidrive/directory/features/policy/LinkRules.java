@@ -8,7 +8,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
@@ -17,13 +19,15 @@ import apidrive.common.wire.Document;
  * What administrators demand of links. The methods throw FORBIDDEN for a link that does not meet it.
  *
  * @param maxDays how far in the future the end of a link can lie, 1 to 100,000 days; empty if a link needs no end
+ * @param groups  the only groups whose members may own links; absent if all accounts may. The directory applies this
+ *                at each use of a link, in its function {@code may_link}
  */
-public record LinkRules(boolean needsPassword, Optional<Integer> maxDays) {
-    public static final LinkRules NONE = new LinkRules(false, Optional.empty());
+public record LinkRules(boolean needsPassword, Optional<Integer> maxDays, Optional<List<UUID>> groups) {
+    public static final LinkRules NONE = new LinkRules(false, Optional.empty(), Optional.empty());
 
     /** Apps and pages send the end of a day in some time zone, which can be this much later than they mean. */
     private static final Duration ROUNDING = Duration.ofHours(38);
-    private static final String READ = "SELECT links_need_password, max_link_days FROM directory.policy";
+    private static final String READ = "SELECT links_need_password, max_link_days, link_groups FROM directory.policy";
 
     /** Reads the rules from the directory, because the copy on a node can be a second old. */
     public static LinkRules read(Connection connection) throws SQLException {
@@ -32,7 +36,9 @@ public record LinkRules(boolean needsPassword, Optional<Integer> maxDays) {
 
     static LinkRules of(ResultSet row) throws SQLException {
         return new LinkRules(row.getBoolean("links_need_password"),
-                Optional.ofNullable(row.getObject("max_link_days", Integer.class)));
+                Optional.ofNullable(row.getObject("max_link_days", Integer.class)),
+                row.getArray("link_groups") == null ? Optional.empty()
+                        : Optional.of(Sql.list(row, "link_groups", UUID.class)));
     }
 
     /** Checks a new link, and returns its end. One without an end gets the latest that is allowed. */
@@ -60,7 +66,7 @@ public record LinkRules(boolean needsPassword, Optional<Integer> maxDays) {
         return end.get().isAfter(latest) ? Optional.of(latest) : end;
     }
 
-    /** Adds the members of the API to a document, and returns it. */
+    /** Adds the members of the API for the password and the end to a document, and returns it. */
     public Document addTo(Document document) {
         return document.with(DrivePolicy.LINKS_NEED_PASSWORD, needsPassword)
                 .with(DrivePolicy.MAX_LINK_DAYS, maxDays.orElse(null));

@@ -19,7 +19,7 @@ final class PolicyRows {
             SELECT EXISTS (SELECT FROM directory.account WHERE NOT is_group) AS is_claimed, public_access,
                    older_protocols, is_registration_open, default_quota, may_people_add_stores, allows_public_buckets,
                    max_retention_days, links_need_password, max_link_days, search_in_contents, max_files,
-                   read_log_days,
+                   read_log_days, link_groups,
                    ARRAY(SELECT node FROM directory.policy_setting ORDER BY member, node) AS nodes,
                    ARRAY(SELECT override::text FROM directory.policy_setting ORDER BY member, node) AS overrides
               FROM directory.policy""";
@@ -27,7 +27,7 @@ final class PolicyRows {
             UPDATE directory.policy SET public_access = ?, older_protocols = ?, is_registration_open = ?,
                    default_quota = ?, may_people_add_stores = ?, allows_public_buckets = ?, max_retention_days = ?,
                    links_need_password = ?, max_link_days = ?::integer, search_in_contents = ?, max_files = ?,
-                   read_log_days = ?""";
+                   read_log_days = ?, link_groups = ?::uuid[]""";
     private static final String ADD_SETTING = """
             INSERT INTO directory.policy_setting (node, member, override) VALUES (?, ?, ?::jsonb)
                 ON CONFLICT DO NOTHING""";
@@ -53,11 +53,13 @@ final class PolicyRows {
     }
 
     static void update(Connection connection, DrivePolicy chosen) throws SQLException {
+        Optional<List<UUID>> groups = chosen.links().groups();
         Sql.run(connection, UPDATE, chosen.publicAccess().text(),
                 connection.createArrayOf("text", chosen.olderProtocols().toArray()), chosen.isRegistrationOpen(),
                 chosen.defaultQuota().orElse(null), chosen.mayPeopleAddStores(), chosen.allowsPublicBuckets(),
                 chosen.maxRetentionDays(), chosen.links().needsPassword(), chosen.links().maxDays().orElse(null),
-                chosen.searchesContents(), chosen.maxFiles(), chosen.readLogDays());
+                chosen.searchesContents(), chosen.maxFiles(), chosen.readLogDays(),
+                groups.isEmpty() ? null : connection.createArrayOf("uuid", groups.get().toArray()));
     }
 
     /** Records a setting, unless its node has recorded one for the same member. */

@@ -65,6 +65,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                               WHEN top <> '/' THEN 'in-trash'
                               WHEN directory.is_link(subject) AND NOT directory.may_share(creator, share.space)
                               THEN 'stopped'
+                              WHEN directory.is_link(subject) AND NOT directory.may_link(creator) THEN 'forbidden'
                               WHEN receiver.is_disabled THEN 'disabled'
                               ELSE 'active' END AS state) AS status
             """.formatted(OldLinks.BREAKS_RULES, Links.IS_USED_UP);

@@ -13,6 +13,8 @@ public enum ShareState {
     IN_TRASH,
     /** The owner of the link may not share in its space now; see {@link LinkOwners}. */
     STOPPED,
+    /** Administrators do not allow links to its owner now. */
+    FORBIDDEN,
     /** The recipient's account is disabled. */
     DISABLED,
     ACTIVE;

@@ -277,6 +277,9 @@ public final class Shares {
         Origins.record(connection, new Origins.Target(OriginKind.SHARE, id, Optional.of(found.space())),
                 caller.actor());
         Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
+        if (share.state() == ShareState.FORBIDDEN) {
+            throw FORBIDDEN.because("the administrator does not allow you to make links; share with people or groups");
+        }
         change.log(Event.of(Action.SHARE, EntryPath.of(found)).withDetail(recipientAndRights(share)));
         return share;
     }
