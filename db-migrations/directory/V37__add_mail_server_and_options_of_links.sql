@@ -39,3 +39,16 @@ SELECT * FROM directory.right AS granted
  WHERE (ends_at IS NULL OR ends_at > now()) AND (NOT directory.is_link(subject) OR (
        SELECT directory.may_share(creator, space) AND directory.may_link(creator) FROM directory.share
         WHERE (space, entry, subject) = (granted.space, granted.entry, granted.subject)) IS NOT FALSE);
+
+-- What a share shows besides its files.
+
+ALTER TABLE directory.share
+    ADD COLUMN note           text    NOT NULL DEFAULT '',
+    ADD COLUMN label          text    NOT NULL DEFAULT '',
+    ADD COLUMN hides_download boolean NOT NULL DEFAULT false;
+
+COMMENT ON COLUMN directory.share.note IS 'Text for the recipients, of up to 1,000 characters; empty: none';
+COMMENT ON COLUMN directory.share.label IS
+    'Name of a link for the people who share, of up to 255 characters; empty: none';
+COMMENT ON COLUMN directory.share.hides_download IS
+    'Whether the page of a link has no download buttons; the link can still read the files';

@@ -1,6 +1,6 @@
 // The panel beside the list: who can open a file or folder, its versions and its checksums.
 
-import { badgeOf, isActive, isFolder, subjectOf, termsOf } from '../shared/shares.js';
+import { badgeOf, isActive, isFolder, noteOf, subjectOf, termsOf } from '../shared/shares.js';
 import { copyWithFeedback } from '../shared/copy.js';
 import { el } from '../shared/dom.js';
 import { bytes, exactTime, plural, sentence } from '../shared/format.js';
@@ -88,9 +88,10 @@ const heading = (item) =>
 function access(item) {
   const shares = (isOwn(item) ? account.shares : account.received).filter((one) => contains(one, item));
   const shareLine = (one) =>
-    line([subjectOf(one), ' ', badgeOf(one)],
+    line([subjectOf(one), ' ', badgeOf(one)], [
       termsOf(one) + (isSame(one, item) ? '' : ` · set on the folder “${titleOf(one)}”`),
-      one.Url && isActive(one) && isSame(one, item) && copyButton('Copy link', item.Name, one.Url));
+      noteOf(one),
+    ], one.Url && isActive(one) && isSame(one, item) && copyButton('Copy link', item.Name, one.Url));
   return [
     el('div', { class: 'heading' }, el('h3', {}, 'Who has access'),
       mayShare(item) && button('Share', () => share(item))),

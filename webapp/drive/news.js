@@ -7,7 +7,7 @@ import { iconButton, openDialog } from '../shared/forms.js';
 import { drive, send } from '../shared/http.js';
 import { icon, iconTile } from '../shared/icons.js';
 import { row } from '../shared/parts.js';
-import { isFolder, nameOf, tileOf } from '../shared/shares.js';
+import { isFolder, nameOf, noteOf, tileOf } from '../shared/shares.js';
 import { isOwn } from './account.js';
 import { folderHash } from './address.js';
 
@@ -56,7 +56,12 @@ async function openNews() {
     el('ul', { class: 'rows shares', click: ({ target }) => target.closest('a') && dialog.close() },
       Alerts.map((alert) => alertRow(alert, dialog)),
       items.map((item) =>
-        row({ tile: tileOf(item), name: nameOf(item), href: item.href, about: `${item.about} · ${date(item.At)}` })
+        row({
+          tile: tileOf(item),
+          name: nameOf(item),
+          href: item.href,
+          about: [`${item.about} · ${date(item.At)}`, noteOf(item)],
+        })
       )),
   );
   await send('POST', drive('account/news/seen'), { Until }).catch(() => {}); // then they appear again

@@ -12,7 +12,7 @@ import { visitsButton } from '../shared/reads.js';
 import { undoLinkButton } from '../shared/rewind/offers.js';
 import { actionsOf, allShares, badgeOf, isActive, isBucket, nameOf, subjectOf, termsOf } from '../shared/shares.js';
 import { peopleField } from './people-field.js';
-import { NO_RULES, chosenEnd, chosenRights, chosenTerms, endFields, linkFields, rightsField,
+import { NO_RULES, chosenEnd, chosenRights, chosenTerms, endFields, linkFields, noteFields, rightsField,
   withLimitForDownloads } from './share-fields.js';
 
 /**
@@ -28,6 +28,7 @@ export async function openShareDialog(target) {
       ...target,
       Rights: chosenRights(values),
       EndsAt: chosenEnd(values),
+      Note: values.note,
       ...more,
     });
     await showExisting(existing, target, rules);
@@ -69,6 +70,7 @@ function peoplePanel(target, create) {
   const panel = form([
     el('div', { class: 'columns' }, peopleField('Person or group', [target.Space]), endFields(NO_RULES)),
     rightsField('They can', target),
+    noteFields('Add a note'),
   ], [submit('Share')], async (values) => {
     await create(values, { Kind: 'account', With: values.name });
     inputOf(panel, 'name').value = '';
@@ -81,12 +83,15 @@ function openEditDialog(share, rules, onSaved) {
   const dialog = openDialog(isLink ? `Edit the link to “${nameOf(share)}”` : `Edit the share of “${nameOf(share)}”`);
   const settings = form([
     rightsField(`${fullName(share)} can`, share, share.Rights),
-    ...isLink ? linkFields(rules, share) : [el('div', { class: 'columns' }, endFields(NO_RULES, share))],
+    ...isLink 
+      ? linkFields(rules, share)
+      : [el('div', { class: 'columns' }, endFields(NO_RULES, share)), noteFields('Note', share)],
     isLink && el('p', { class: 'soft' }, 'The link keeps its address.'),
   ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
     await send('PATCH', drive(`shares/${share.Id}`), {
       Rights: chosenRights(values),
       EndsAt: chosenEnd(values),
+      Note: values.note,
       ...isLink && chosenTerms(values),
     });
     dialog.close();

@@ -88,7 +88,14 @@ export function chosenEnd({ days, date }) {
   return days === ON_DATE ? new Date(`${date}T23:59:59`).toISOString() : endsAt(days) ?? null;
 }
 
-/** The password, end and download limit of a link. */
+/** The field `note`. `more` are further fields, which are folded away with it unless one has a value. */
+export const noteFields = (title, share, ...more) =>
+  el('details', { open: Boolean(share?.Note || share?.Label || share?.HidesDownload) }, el('summary', {}, title),
+    el('div', { class: 'stack' },
+      el('label', { class: 'labelled' }, 'Note for the recipients',
+        el('textarea', { name: 'note', rows: 2, maxlength: 1000 }, share?.Note ?? '')), more));
+
+/** The password, end, download limit, note and label of a link. */
 export function linkFields(rules, share) {
   const { HasPassword = false, MaxDownloads, Downloads = 0 } = share ?? {};
   const required = rules.LinksNeedPassword && !HasPassword;
@@ -114,6 +121,11 @@ export function linkFields(rules, share) {
       })),
     HasPassword && !rules.LinksNeedPassword && option('Remove the password', { type: 'checkbox', name: 'open' }),
     demands.length > 0 && el('p', { class: 'soft' }, `On this drive, links must ${demands.join(' and ')}.`),
+    noteFields('Note and more options', share,
+      field('Label', { name: 'label', maxlength: 255, value: share?.Label },
+        'Tells your links apart. Visitors do not see it.'),
+      option('Hide the download button', { type: 'checkbox', name: 'hide', checked: share?.HidesDownload },
+        'This does not prevent copying: whatever a browser shows, it can also save.')),
   ].filter(Boolean);
 }
 
@@ -121,6 +133,8 @@ export function linkFields(rules, share) {
 export const chosenTerms = (values) => ({
   Password: values.password || (values.open ? null : undefined),
   MaxDownloads: values.limit && chosenRights(values).includes('read') ? Number(values.limit) : null,
+  Label: values.label,
+  HidesDownload: 'hide' in values,
 });
 
 /** Shows the download limit in a form with linkFields only while the rights allow downloads. Returns the form. */

@@ -3,7 +3,7 @@
 // `isOrdered`, its items cannot be sorted in another way. If it has `isStale`, that resolves with true once it has
 // changed on the server. A view of an earlier time has the folder `past` instead of `folder`.
 
-import { isActive, isBucket, subjectOf } from '../shared/shares.js';
+import { isActive, isBucket, noteOf, subjectOf } from '../shared/shares.js';
 import { plural } from '../shared/format.js';
 import { takeOverButton } from '../shared/hand-over.js';
 import { HttpError, drive, send } from '../shared/http.js';
@@ -148,10 +148,14 @@ const aboutUnreadable = (unreadable) => (unreadable > 0
   ? ` ${plural(unreadable, 'name')} could not be decrypted. The list is incomplete.`
   : '');
 
-/** Says who else can see what is in the folder, because a row shows only its own shares. */
+/** Says who else can see the folder, because a row shows only its own shares. A recipient gets the notes. */
 function audienceOf(folder) {
   if (folder.Space === PUBLIC) {
     return 'Everyone who can use this server can open these files.';
+  }
+  const noted = account.received.filter((share) => share.Note && contains(share, folder));
+  if (isReceived(folder) && noted.length > 0) {
+    return noted.map(({ CreatedBy, Note }) => noteOf({ Note: `${CreatedBy}: ${Note}` }));
   }
   if (isViewer(folder) && !may('add', folder)) {
     return 'You are a viewer in this group: you can open and download these files.';

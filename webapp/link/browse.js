@@ -6,6 +6,7 @@
 //   from       the name of the person who shares it, if any
 //   about      a text or an element with details, if any
 //   isCounted  true if downloads are limited; previews would use them up
+//   hidesDownload  true if the page has no download buttons
 
 import { el } from '../shared/dom.js';
 import { withoutFinderFiles } from '../shared/finder.js';
@@ -74,7 +75,7 @@ async function folder(source, path) {
   const { chooser = [], uploads } = source.rights.includes('add')
     ? uploader(url, source.rights, 'Add files', refresh)
     : {};
-  const download = source.rights.includes('read')
+  const download = offersDownload(source)
     && el('a', { class: 'button primary', href: `${url}?zip`, download: true }, icon('download'), 'Download all');
   return [
     head(crumbs(source, path), about(source, sum), deleteButton(source, path), ...chooser, download),
@@ -165,7 +166,7 @@ function entryRow(source, place, entry) {
     href: `#${place}`,
     about: `${bytes(entry.Size)} · ${date(entry.ModifiedAt)}`,
   },
-    source.rights.includes('read')
+    offersDownload(source)
       && el('a', {
         class: 'button only',
         href: source.url + download,
@@ -196,6 +197,9 @@ async function file(source, path) {
       : empty('file', info.Name, mayRead
         ? 'There is no preview, because it would count as a download.'
         : 'You can see this file, but not download it.'));
+    if (source.hidesDownload) {
+      stage.querySelector('video, audio')?.setAttribute('controlslist', 'nodownload');
+    }
     return info.Name;
   };
   const name = await load();
@@ -204,7 +208,7 @@ async function file(source, path) {
     : {};
   return [
     head(crumbs(source, path), about(source, size), deleteButton(source, path), ...chooser,
-      mayRead
+      offersDownload(source)
         && el('a', { class: 'button primary', href: `${url}?download`, download: name }, icon('download'),
           'Download')),
     uploads,
@@ -235,6 +239,8 @@ function crumbs(source, path) {
 const about = (source, first) => dotted(first, source.from && `from ${source.from}`, source.about);
 
 const dotted = (...parts) => parts.filter(Boolean).flatMap((part) => [' · ', part]).slice(1);
+
+const offersDownload = (source) => source.rights.includes('read') && !source.hidesDownload;
 
 const hasPreviews = (source) => source.rights.includes('read') && !source.isCounted;
 

@@ -5,6 +5,7 @@ import { field, form, submit } from '../shared/forms.js';
 import { withMessages, send } from '../shared/http.js';
 import { pageCard, router } from '../shared/parts.js';
 import { LOCKED_OUT } from '../shared/session.js';
+import { noteOf } from '../shared/shares.js';
 import { plural, until } from '../shared/format.js';
 import { browse } from './browse.js';
 
@@ -19,14 +20,16 @@ const show = router(async () => {
     return errorView(failure);
   }
   showLimits();
-  return browse({
+  const page = await browse({
     url: info.Kind === 'folder' ? `${LINK}/` : LINK,
     name: info.Name,
     rights: info.Rights,
     from: info.SharedBy,
     about: limits.textContent && limits,
     isCounted: info.DownloadsLeft !== null,
+    hidesDownload: info.HidesDownload,
   }, location.hash.slice(1));
+  return Array.isArray(page) ? [page[0], noteOf(info), ...page.slice(1)] : page;
 });
 
 function errorView(failure) {

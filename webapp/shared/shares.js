@@ -61,9 +61,13 @@ export function termsOf(share) {
     until(share.EndsAt),
     share.HasPassword && 'with password',
     share.MaxDownloads && `${share.Downloads} of ${plural(share.MaxDownloads, 'download')} used`,
+    share.HidesDownload && 'download button hidden',
     share.IsInTrash && 'in the trash',
   ].filter(Boolean).join(' · ');
 }
+
+/** The note of a share or link; false if it has none. */
+export const noteOf = ({ Note }) => Boolean(Note) && el('span', { class: 'share-note' }, Note);
 
 /** Says what a share gives while it works, for example "Anyone with the link can see and download". */
 export const grantOf = (share) => `${subjectOf(share)} ${termsOf({ ...share, State: 'active' })}`;

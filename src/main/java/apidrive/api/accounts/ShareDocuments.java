@@ -34,6 +34,8 @@ public final class ShareDocuments {
                 .with("Downloads", share.link().map(Share.Link::downloads).orElse(0L))
                 .with("IsInTrash", share.isInTrash()).with("State", share.state().text())
                 .with("BreaksRules", share.link().filter(Share.Link::breaksRules).isPresent())
+                .with("Note", share.presentation().note()).with("Label", share.presentation().label())
+                .with("HidesDownload", share.presentation().hidesDownload())
                 .with("Url", url.orElse(null));
     }
 }

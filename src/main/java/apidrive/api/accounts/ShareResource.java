@@ -21,6 +21,7 @@ import apidrive.directory.base.right.Rights;
 import apidrive.directory.base.right.Subjects;
 import apidrive.directory.features.policy.Policies;
 import apidrive.directory.features.share.LinkOwners;
+import apidrive.directory.features.share.Presentation;
 import apidrive.directory.features.share.Recipients;
 import apidrive.directory.features.share.Share;
 import apidrive.directory.features.share.ShareAccess;
@@ -75,11 +76,11 @@ public final class ShareResource {
     @Consumes(Format.JSON_TYPE)
     public Document create(Document body, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request);
-        Fields fields = new Fields(body)
-                .only("Space", "Path", "Kind", "With", "Rights", "EndsAt", "Password", "MaxDownloads");
+        Fields fields = new Fields(body).only("Space", "Path", "Kind", "With", "Rights", "EndsAt", "Password",
+                "MaxDownloads", "Note", "Label", "HidesDownload");
         Rights rights = rights(fields.texts("Rights").orElse(List.of(Right.READ.text())));
         Shares.Grant grant = new Shares.Grant(FilePath.parse(fields.required("Space"), fields.required("Path")),
-                rights, fields.future("EndsAt", clock.instant()));
+                rights, fields.future("EndsAt", clock.instant()), Presentation.NONE.with(presentation(fields)));
         Optional<String> password = password(fields);
         Optional<Integer> limit = maxDownloads(fields);
         String kind = fields.text("Kind").orElse(fields.text("With").isPresent() ? "account" : LINK);
@@ -103,12 +104,14 @@ public final class ShareResource {
     @Consumes(Format.JSON_TYPE)
     public Document update(@PathParam("id") String id, Document body, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request);
-        Fields fields = new Fields(body).only("Rights", "EndsAt", "Password", "MaxDownloads");
+        Fields fields = new Fields(body)
+                .only("Rights", "EndsAt", "Password", "MaxDownloads", "Note", "Label", "HidesDownload");
         Share share = updates.update(Fields.id(id), new ShareUpdates.Update(
                 fields.texts("Rights").map(ShareResource::rights),
                 Optional.of(fields.future("EndsAt", clock.instant())).filter(end -> fields.has("EndsAt")),
                 Optional.of(password(fields)).filter(password -> fields.has("Password")),
-                Optional.of(maxDownloads(fields)).filter(limit -> fields.has("MaxDownloads"))), caller);
+                Optional.of(maxDownloads(fields)).filter(limit -> fields.has("MaxDownloads")),
+                presentation(fields)), caller);
         return describe(share, shares.secret(share, caller), shares.accessOf(caller));
     }
 
@@ -200,6 +203,10 @@ public final class ShareResource {
 
     private static Optional<Integer> maxDownloads(Fields fields) {
         return fields.number("MaxDownloads", 1, Integer.MAX_VALUE).map(Long::intValue);
+    }
+
+    private static Presentation.Edit presentation(Fields fields) {
+        return new Presentation.Edit(fields.text("Note"), fields.text("Label"), fields.flag("HidesDownload"));
     }
 
     private String subject(String kind, Fields fields) {

@@ -128,6 +128,7 @@ public final class LinkHandler extends FileRoutes {
                 : file(path, drive);
         return info.with("SharedBy", share.createdBy()).with("Rights", share.rights().texts())
                 .with("EndsAt", share.endsAt().orElse(null))
+                .with("Note", share.presentation().note()).with("HidesDownload", share.presentation().hidesDownload())
                 .with("DownloadsLeft", links.downloadsLeft(link).orElse(null));
     }
 

@@ -71,6 +71,17 @@ class LinkOwnersTest {
     }
 
     @Test
+    void a_link_keeps_its_note_when_it_moves_to_another_space() {
+        tom.write(FILES + tomsName + "/noted", "text");
+        String noted = createLink(tom, tomsName + "/noted", "Note", "Hello", "Label", "Press", "HidesDownload", true);
+
+        tom.post(FILES + tomsName + "/noted?move=noted&space=" + team).is(200);
+
+        assertThat(stranger.read(noted + "?info")).contains("Hello", "\"HidesDownload\":true");
+        assertThat(tom.documented().get(SHARES).all("Entries.Label")).contains("Press");
+    }
+
+    @Test
     void shares_with_an_address_or_everybody_follow_their_owner() {
         share(tom, team + "/", "Kind", "everybody");
         share(tom, team + "/", "Kind", "address", "With", "127.0.0.1");

@@ -55,6 +55,15 @@ class LinksTest {
     }
 
     @Test
+    void a_hidden_download_button_takes_no_right_away() {
+        ada.write(FILES + "ada/unbuttoned", "text");
+
+        assertThat(ada.signedOut().read(createLink(ada, "ada/unbuttoned", "HidesDownload", true))).isEqualTo("text");
+        ada.json("POST", "/api/drive/shares", "Space", "ada", "Path", "unbuttoned", "HidesDownload", true,
+                "MaxDownloads", 1).is(400);
+    }
+
+    @Test
     void concurrent_identical_shares_all_succeed_and_leave_one() {
         TestClient quin = invite(admin, "quin");
         admin.ok("POST", "/api/admin/accounts", "Name", "quins-friend");

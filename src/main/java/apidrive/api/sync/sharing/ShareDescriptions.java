@@ -53,7 +53,9 @@ final class ShareDescriptions {
                     .with("uid_owner", creator.map(Account::name).orElse(space))
                     .with("displayname_owner", share.createdBy()).with("uid_file_owner", space)
                     .with("displayname_file_owner", account(space).map(Account::displayName).orElse(space))
-                    .with("note", "").with("label", "").with("hide_download", 0).with("attributes", ALLOWS_DOWNLOADS);
+                    .with("note", share.presentation().note()).with("label", share.presentation().label())
+                    .with("hide_download", share.presentation().hidesDownload() ? 1 : 0)
+                    .with("attributes", ALLOWS_DOWNLOADS);
             addFile(document, share, "/" + path.replaceFirst("/\\z", ""));
             return share.link().isPresent() ? addLink(document, share) : addRecipient(document, share);
         });

@@ -17,6 +17,7 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Rights;
+import apidrive.directory.features.share.Presentation;
 import apidrive.directory.features.share.Share;
 import apidrive.directory.features.share.ShareUpdates;
 import apidrive.directory.features.share.Shares;
@@ -30,8 +31,7 @@ record ShareForm(Form body, Form query) {
     static final String SAME_PASSWORD = "(not shown)";
 
     private static final Set<String> OFF = Set.of("", "false", "0", "null");
-    private static final Map<String, String> UNSUPPORTED = Map.of("note", "a note", "label", "a label",
-            "hideDownload", "hidden downloads", "sendPasswordByTalk", "a video verification",
+    private static final Map<String, String> UNSUPPORTED = Map.of("sendPasswordByTalk", "a video verification",
             "sendMail", "an e-mail to its recipient", "token", "an address of your choice");
     private static final LocalTime END_OF_DAY = LocalTime.of(23, 59, 59);
     private static final int DATE_LENGTH = "2040-01-31".length();  // the iOS app appends a time
@@ -70,7 +70,7 @@ record ShareForm(Form body, Form query) {
     /** Describes a new share, which allows only reading unless the app asks for more. */
     Shares.Grant grant(FilePath path, Instant now) {
         return new Shares.Grant(path, Permissions.apply(permissions().orElse(Permissions.READ), Rights.NONE, path),
-                lastDay().flatMap(day -> day).map(day -> end(day, now)));
+                lastDay().flatMap(day -> day).map(day -> end(day, now)), Presentation.NONE.with(presentation()));
     }
 
     Optional<String> password() {
@@ -83,7 +83,12 @@ record ShareForm(Form body, Form query) {
                 permissions().map(bits -> Permissions.apply(bits, share.rights(), share.path())),
                 lastDay().filter(day -> !day.equals(lastDay(share))).map(day -> day.map(last -> end(last, now))),
                 text("password").filter(sent -> !(share.hasPassword() && sent.equals(SAME_PASSWORD)))
-                        .map(sent -> password()), Optional.empty());
+                        .map(sent -> password()), Optional.empty(), presentation());
+    }
+
+    private Presentation.Edit presentation() {
+        return new Presentation.Edit(text("note"), text("label"),
+                text("hideDownload").map(hides -> !OFF.contains(hides)));
     }
 
     private Optional<String> text(String name) {

@@ -27,13 +27,20 @@ public record ShareProperties(Database database, URI url) implements PropertySou
         ShareTypes types = new ShareTypes(database);
         return Map.of(
                 "oc:share-types", entry -> Optional.of(entry.mayShare(caller) ? elements(entry, types) : List.of()),
+                "nc:sharees", entry -> Optional.of(entry.mayShare(caller) ? sharees(entry, types) : List.of()),
                 "x1:share-permissions", entry -> Optional.of(permissions(entry, caller)),
                 "oc:privatelink", entry -> Optional.of(url + InternalLinkRoutes.PATH + entry.resource().id()));
     }
 
     private static List<XmlElement> elements(TreeEntry entry, ShareTypes types) {
-        return types.of(entry.resource()).stream().map(type -> XmlElement.of("oc:share-type").withText(type.number()))
-                .toList();
+        return types.of(entry.resource()).types().stream()
+                .map(type -> XmlElement.of("oc:share-type").withText(type.number())).toList();
+    }
+
+    private static List<XmlElement> sharees(TreeEntry entry, ShareTypes types) {
+        return types.of(entry.resource()).sharees().stream().map(sharee -> XmlElement.of("nc:sharee")
+                .add("nc:id", sharee.name()).add("nc:display-name", sharee.displayName())
+                .add("nc:type", sharee.type().number())).toList();
     }
 
     /** Returns the most that the menu offers. */

@@ -23,7 +23,8 @@ final class MovedShares {
                        SELECT * FROM directory.right
                         WHERE space = source AND entry = old AND subject NOT IN (?, 'bucket')
                           AND (ends_at IS NULL OR ends_at > now()) FOR UPDATE) AS granted,
-                       LATERAL (SELECT id, creator, created_at, secret, password, max_downloads, downloads, sent
+                       LATERAL (SELECT id, creator, created_at, secret, password, max_downloads, downloads, sent,
+                                       note, label, hides_download
                                   FROM directory.share
                                  WHERE space = source AND entry = old AND subject = granted.subject
                                    AND directory.may_share(creator, target) FOR UPDATE) AS found),
@@ -33,8 +34,9 @@ final class MovedShares {
                 SELECT target, shared, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete,
                        ends_at FROM surviving)
             INSERT INTO directory.share (space, entry, subject, id, creator, created_at, secret, password,
-                                         max_downloads, downloads, sent)
-            SELECT target, shared, subject, id, creator, created_at, secret, password, max_downloads, downloads, sent
+                                         max_downloads, downloads, sent, note, label, hides_download)
+            SELECT target, shared, subject, id, creator, created_at, secret, password, max_downloads, downloads, sent,
+                   note, label, hides_download
               FROM surviving
             RETURNING id, subject""";
     private static final String DELETE = MovedTree.WITH_MOVED + """

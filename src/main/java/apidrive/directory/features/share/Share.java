@@ -33,7 +33,7 @@ import apidrive.directory.base.right.Rights;
  */
 public record Share(UUID id, FilePath path, boolean isInTrash, String subject, Optional<String> with, Rights rights,
         Optional<Instant> endsAt, Optional<UUID> creator, String createdBy, Instant createdAt, Optional<Link> link,
-        EntryId entry, ShareState state, Optional<String> withDisplayName) {
+        EntryId entry, ShareState state, Optional<String> withDisplayName, Presentation presentation) {
     /** The query that {@link #of} reads, without its WHERE clause. */
     public static final String SELECT = """
             SELECT id, space.name, path, top = 'trash/' AS is_in_trash, subject,
@@ -44,6 +44,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                    CASE WHEN creator IS NULL THEN 'An administrator'
                         ELSE COALESCE(author.display_name, 'A former colleague') END AS created_by, share.created_at,
                    secret, password, max_downloads, downloads, share.space, share.entry, state,
+                   note, label, hides_download,
                    receiver.display_name AS receiver_display_name, %s AS breaks_rules
               FROM directory.share JOIN directory.right USING (space, entry, subject)
               JOIN directory.space USING (space)
@@ -114,7 +115,8 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
     public static Page<Share> page(Connection connection, String query, PageLimit limit, Object... values)
             throws SQLException {
         PageBuilder<Share> page = new PageBuilder<>(limit,
-                share -> share.path.pageBytes() + PageLimit.bytes(share.createdBy));
+                share -> share.path.pageBytes() + PageLimit.bytes(share.createdBy)
+                        + PageLimit.bytes(share.presentation.note() + share.presentation.label()));
         return page.read(connection, query + " LIMIT " + page.wanted(), Share::of, values);
     }
 
@@ -134,6 +136,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                 Optional.ofNullable(row.getObject("creator", UUID.class)), row.getString("created_by"),
                 Instants.instant(row, "created_at"), link, new EntryId(row.getInt("space"), row.getLong("entry")),
                 ShareState.parse(row.getString("state")),
-                Optional.ofNullable(row.getString("receiver_display_name")));
+                Optional.ofNullable(row.getString("receiver_display_name")),
+                new Presentation(row.getString("note"), row.getString("label"), row.getBoolean("hides_download")));
     }
 }

@@ -44,15 +44,17 @@ public final class ShareUpdates {
     private static final String UPDATE = """
             WITH changed AS (
                 UPDATE directory.share SET password = ?, max_downloads = ?::integer, used_up_at = NULL,
-                       created_at = CASE WHEN ? THEN now() ELSE created_at END
+                       created_at = CASE WHEN ? THEN now() ELSE created_at END,
+                       note = ?, label = ?, hides_download = ?
                  WHERE space = ? AND id = ? RETURNING space, entry, subject)
             UPDATE directory.right
                SET may_see = ?, may_read = ?, may_add = ?, may_change = ?, may_delete = ?, ends_at = ?
              WHERE (space, entry, subject) IN (SELECT * FROM changed)""";
 
-    /** An empty field stays as it is. An empty value in one of the last three removes it. */
+    /** An empty field stays as it is. An empty value for the end, password or limit removes it. */
     public record Update(Optional<Rights> rights, Optional<Optional<Instant>> endsAt,
-            Optional<Optional<String>> password, Optional<Optional<Integer>> maxDownloads) {
+            Optional<Optional<String>> password, Optional<Optional<Integer>> maxDownloads,
+            Presentation.Edit presentation) {
     }
 
     private final Database database;
@@ -88,7 +90,8 @@ public final class ShareUpdates {
             throw MALFORMED.because("only a link can have a password or a download limit");
         }
         Update hashed = new Update(update.rights(), update.endsAt(),
-                update.password().map(password -> password.map(Argon2Hash::of)), update.maxDownloads());
+                update.password().map(password -> password.map(Argon2Hash::of)), update.maxDownloads(),
+                update.presentation());
         return directory.change(Action.SHARE, share.path(), caller, change -> write(change, share, hashed));
     }
 
@@ -107,8 +110,11 @@ public final class ShareUpdates {
         Optional<String> password = hashed.password().orElse(old.link().flatMap(Share.Link::passwordHash));
         Optional<Instant> end = old.link().isEmpty() ? hashed.endsAt().orElse(old.endsAt())
                 : admit(LinkRules.read(connection), old, hashed, change.now());
+        Presentation shown = old.presentation().with(hashed.presentation());
+        shown.requireFits(old.link().isPresent(), maxDownloads(old, hashed));
         Sql.run(connection, UPDATE, password.orElse(null), maxDownloads(old, hashed).orElse(null),
-                hasNewRight(old, hashed) || old.state() == ShareState.ENDED, found.space(), old.id(),
+                hasNewRight(old, hashed) || old.state() == ShareState.ENDED,
+                shown.note(), shown.label(), shown.hidesDownload(), found.space(), old.id(),
                 rights.has(Right.SEE), rights.has(Right.READ), rights.has(Right.ADD), rights.has(Right.CHANGE),
                 rights.has(Right.DELETE), end.orElse(null));
         Origins.record(connection, new Origins.Target(OriginKind.SHARE, old.id(), Optional.of(found.space())),

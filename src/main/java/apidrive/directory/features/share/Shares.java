@@ -65,8 +65,9 @@ public final class Shares {
                         ends_at)
                 VALUES (?, ?, ?, true, ?, ?, ?, ?, ?, ?) RETURNING space, entry, subject)
             INSERT INTO directory.share
-                   (space, entry, subject, id, creator, created_at, secret, password, max_downloads)
-            SELECT space, entry, subject, ?, ?::uuid, now(), ?, ?, ?::integer FROM granted""";
+                   (space, entry, subject, id, creator, created_at, secret, password, max_downloads, note, label,
+                    hides_download)
+            SELECT space, entry, subject, ?, ?::uuid, now(), ?, ?, ?::integer, ?, ?, ? FROM granted""";
     private static final String BY_ID = Share.SELECT + "WHERE id = ?";
     private static final String BY_IDS = Share.SELECT + "WHERE id = ANY (?)";
     /**
@@ -101,8 +102,11 @@ public final class Shares {
              WHERE (share.space, share.entry, share.subject) = (own.space, own.bucket, 'bucket')
                AND own.subject = ? AND origin.account = ? AND NOT directory.may_share(origin.account, own.space)""";
 
-    /** What a share allows, and until when. */
-    public record Grant(FilePath path, Rights rights, Optional<Instant> endsAt) {
+    /** What a share allows, until when, and what it shows. */
+    public record Grant(FilePath path, Rights rights, Optional<Instant> endsAt, Presentation presentation) {
+        public Grant(FilePath path, Rights rights, Optional<Instant> endsAt) {
+            this(path, rights, endsAt, Presentation.NONE);
+        }
     }
 
     private final Directory directory;
@@ -236,6 +240,7 @@ public final class Shares {
 
     private Share create(Grant grant, String subject, Optional<Share.Link> link, Caller caller) {
         requireValid(grant.rights(), grant.path());
+        grant.presentation().requireFits(link.isPresent(), link.flatMap(Share.Link::maxDownloads));
         return directory.change(Action.SHARE, grant.path(), caller,
                 change -> insert(change, grant, subject, link, caller));
     }
@@ -272,7 +277,8 @@ public final class Shares {
                 end.orElse(null), id, caller.account().orElse(null),
                 link.map(Share.Link::encryptedSecret).orElse(null),
                 link.flatMap(Share.Link::passwordHash).orElse(null),
-                link.flatMap(Share.Link::maxDownloads).orElse(null));
+                link.flatMap(Share.Link::maxDownloads).orElse(null), grant.presentation().note(),
+                grant.presentation().label(), grant.presentation().hidesDownload());
         requireFewEnough(connection, found.space(), List.of(subject));
         Origins.record(connection, new Origins.Target(OriginKind.SHARE, id, Optional.of(found.space())),
                 caller.actor());

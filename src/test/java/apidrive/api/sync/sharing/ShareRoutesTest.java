@@ -161,9 +161,36 @@ class ShareRoutesTest {
     }
 
     @Test
+    void note_label_and_hidden_download_change_one_by_one() {
+        write(ada.name(), "noted");
+        XmlReply created = send(ada, "POST", "", "path=/noted", "shareType=3", "note=For <Monday>\r\nat ten",
+                "label=Press").is(200);
+
+        XmlReply changed = send(ada, "PUT", "/" + created.one(DATA + "id"), "hideDownload=true").is(200);
+
+        assertThat(Stream.of("note", "label", "hide_download").map(name -> changed.one(DATA + name)))
+                .containsExactly("For <Monday>\nat ten", "Press", "1");
+        assertThat(TestClient.of(node).read(URI.create(created.one(DATA + "url")).getPath() + "?info"))
+                .contains("at ten", "\"HidesDownload\":true").doesNotContain("Press");
+        XmlReply cleared = send(ada, "PUT", "/" + created.one(DATA + "id"), "note=", "hideDownload=false").is(200);
+        assertThat(Stream.of("note", "label", "hide_download").map(name -> cleared.one(DATA + name)))
+                .containsExactly("", "Press", "0");
+    }
+
+    @Test
+    void a_recipient_reads_the_note_and_has_no_hidden_download() {
+        write(ada.name(), "told");
+        String id = send(ada, "POST", "", "path=/told", "shareType=0", "shareWith=" + eve.name(), "note=for Monday")
+                .is(200).one(DATA + "id");
+
+        assertThat(get(eve, SHARES + "?shared_with_me=true").all(LIST + "note")).contains("for Monday");
+        send(ada, "PUT", "/" + id, "hideDownload=true").is(400);
+    }
+
+    @Test
     void an_option_that_shares_lack_is_refused() {
         write(ada.name(), "refused");
-        for (String option : List.of("note=Hello", "label=Press", "hideDownload=true", "sendPasswordByTalk=true",
+        for (String option : List.of("note=" + "n".repeat(1_001), "label=\0", "sendPasswordByTalk=true",
                 "attributes=[{\"scope\":\"permissions\",\"key\":\"download\",\"value\":false}]",
                 "attributes=[{\"scope\":\"permissions\",\"key\":\"download\",\"enabled\":false}]", "attributes={",
                 "expireDate=2020-01-01", "expireDate=soon", "permissions=16", "permissions=-1", "shareType=4",
@@ -189,6 +216,9 @@ class ShareRoutesTest {
         XmlReply received = propfind(eve, "marks");
 
         assertThat(own.all("//*[local-name() = 'share-types']")).containsExactly("0", "3", "", "01");
+        assertThat(own.all("//*[local-name() = 'sharee']/*"))
+                .containsExactly(eve.name(), eve.name(), "0", bob.name(), bob.name(), "0");
+        assertThat(received.all("//*[local-name() = 'sharees']")).containsOnly("");
         assertThat(own.reply().text()).contains("<x1:share-permissions>31<", "<x1:share-permissions>19<");
         assertThat(received.all("//*[local-name() = 'share-types']")).containsOnly("");
         assertThat(received.all("//*[local-name() = 'share-permissions']")).containsOnly("1");
@@ -245,6 +275,7 @@ class ShareRoutesTest {
     private static XmlReply propfind(SyncApp app, String path) {
         return new XmlReply(app.client().call("PROPFIND", "/remote.php/webdav/" + path, """
                 <propfind xmlns="DAV:" xmlns:oc="http://owncloud.org/ns"><prop><oc:share-types/><oc:privatelink/>
+                <sharees xmlns="http://nextcloud.org/ns"/>
                 <share-permissions xmlns="http://open-collaboration-services.org/ns"/></prop></propfind>"""
                 .getBytes(UTF_8))).is(207);
     }
