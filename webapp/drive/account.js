@@ -13,6 +13,7 @@ export const account = {
   name: null,
   isAdministrator: false,
   isDrivePrivate: false,
+  sendsMail: false,
   spaces: [],
   shares: [],
   received: [],

@@ -205,6 +205,7 @@ function start(session) {
   account.name = session.Account;
   account.isAdministrator = session.IsAdministrator;
   account.isDrivePrivate = session.PublicAccess === 'none';
+  account.sendsMail = session.SendsMail;
   history.scrollRestoration = 'manual';
   setUpFrame(session);
   addEventListener('hashchange', navigate);

@@ -11,6 +11,8 @@ import { qrCode } from '../shared/qr.js';
 import { visitsButton } from '../shared/reads.js';
 import { undoLinkButton } from '../shared/rewind/offers.js';
 import { actionsOf, allShares, badgeOf, isActive, isBucket, nameOf, subjectOf, termsOf } from '../shared/shares.js';
+import { account } from './account.js';
+import { openMailDialog } from './mail-link.js';
 import { peopleField } from './people-field.js';
 import { NO_RULES, chosenEnd, chosenRights, chosenTerms, endFields, linkFields, noteFields, rightsField,
   withLimitForDownloads } from './share-fields.js';
@@ -55,7 +57,8 @@ function linkPanel(target, rules, create) {
       async (values) => {
         const share = await create(values, { Kind: 'link', ...chosenTerms(values) });
         show(linkField('Your new link', share.Url, 'primary'), linkCode(share.Url),
-          el('div', { class: 'buttons' }, button('Create another link', () => show(settings))));
+          el('div', { class: 'buttons' }, account.sendsMail && button('Send by e-mail', () => openMailDialog(share)),
+            button('Create another link', () => show(settings))));
       }),
   );
   const panel = el('div', { class: 'stack' }, settings);
@@ -124,6 +127,8 @@ async function showExisting(box, target, rules) {
       share.Url && isActive(share) && iconButton('qr', 'QR code', name, () =>
         openDialog(`Link to “${name}”`)
           .show(linkField('Link', share.Url, 'primary'), linkCode(share.Url))),
+      share.Url && isActive(share) && account.sendsMail
+        && iconButton('mail', 'Send by e-mail', name, () => openMailDialog(share)),
       share.Kind === 'link' && share.MayChange && share.Rights.includes('read') && visitsButton(share.Id, name),
       share.MayTakeOver && takeOverButton([share], name, reload),
       share.MayChange && iconButton('pen', 'Edit', fullName(share), () => openEditDialog(share, rules, reload)),

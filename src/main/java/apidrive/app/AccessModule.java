@@ -77,6 +77,7 @@ import apidrive.directory.people.credential.Sessions;
 import apidrive.directory.people.factor.SecondFactors;
 import apidrive.directory.people.ldap.LdapSetup;
 import apidrive.directory.people.ldap.LdapSignIn;
+import apidrive.directory.people.mail.LinkMail;
 import apidrive.directory.people.mail.MailServers;
 import apidrive.directory.people.mail.MailStatus;
 import apidrive.directory.people.mail.PasswordMail;
@@ -230,7 +231,9 @@ final class AccessModule implements AutoCloseable {
                 new UnfinishedUploadResource(authenticator, new Multiparts(directory, database), spaces),
                 new EncryptionResource(authenticator, new AccountKeys(database), new EncryptedSpaces(database)),
                 new ShareResource(authenticator, shares, new ShareUpdates(directory, database),
-                        new LinkOwners(database), new Recipients(database), policies(), config.publicUrl(), clock),
+                        new LinkOwners(database), new Recipients(database), policies(),
+                        new LinkMail(database, shares, mailer, new LoginThrottle(database, clock), config.publicUrl()),
+                        config.publicUrl(), clock),
                 new NewsResource(authenticator, new Notifications(database), new Alerts(database), accounts, mailer),
                 new AlertResource(new Alerts(database)),
                 new SearchResource(authenticator, search, new Recipients(database)),

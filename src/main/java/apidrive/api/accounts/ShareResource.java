@@ -27,6 +27,7 @@ import apidrive.directory.features.share.Share;
 import apidrive.directory.features.share.ShareAccess;
 import apidrive.directory.features.share.ShareUpdates;
 import apidrive.directory.features.share.Shares;
+import apidrive.directory.people.mail.LinkMail;
 import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.limit.ClientAddresses;
@@ -55,18 +56,20 @@ public final class ShareResource {
     private final LinkOwners owners;
     private final Recipients recipients;
     private final Policies policies;
+    private final LinkMail mail;
     private final URI url;
     private final InstantSource clock;
 
     /** Links begin with {@code url}. */
     public ShareResource(Authenticator authenticator, Shares shares, ShareUpdates updates, LinkOwners owners,
-            Recipients recipients, Policies policies, URI url, InstantSource clock) {
+            Recipients recipients, Policies policies, LinkMail mail, URI url, InstantSource clock) {
         this.authenticator = authenticator;
         this.shares = shares;
         this.updates = updates;
         this.owners = owners;
         this.recipients = recipients;
         this.policies = policies;
+        this.mail = mail;
         this.url = url;
         this.clock = clock;
     }
@@ -113,6 +116,16 @@ public final class ShareResource {
                 Optional.of(maxDownloads(fields)).filter(limit -> fields.has("MaxDownloads")),
                 presentation(fields)), caller);
         return describe(share, shares.secret(share, caller), shares.accessOf(caller));
+    }
+
+    /** Sends a link to one address, and waits for the mail server. */
+    @POST
+    @Path("shares/{id}/mail")
+    @Consumes(Format.JSON_TYPE)
+    public Document mail(@PathParam("id") String id, Document body, @Context HttpServletRequest request) {
+        Caller caller = authenticator.requireAccountOrAdministrator(request);
+        String to = new Fields(body).only("To").required("To");
+        return new Document().with("Failure", mail.send(Fields.id(id), to, caller).orElse(null));
     }
 
     /** Says what administrators demand of links, and whether the caller may make any. */

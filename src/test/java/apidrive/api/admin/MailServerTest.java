@@ -2,7 +2,11 @@ package apidrive.api.admin;
 
 import static apidrive.testing.TestAccounts.administrator;
 import static apidrive.testing.TestAccounts.appoint;
+import static apidrive.testing.TestAccounts.createGroup;
+import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestAccounts.setSignInAge;
+import static apidrive.testing.TestFiles.FILES;
+import static apidrive.testing.TestFiles.share;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -10,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestMailServer;
@@ -18,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The mail server that an administrator sets while the node runs. */
+/** The mail server that an administrator sets while the node runs, and the links that people send through it. */
 class MailServerTest {
     private static final String MAIL = "/api/admin/mail";
     private static final String FROM = "drive@example.org";
@@ -109,6 +114,43 @@ class MailServerTest {
 
         assertThat(boss.json("PUT", MAIL, "SmtpUrl", url, "Password", SECRET, "From", FROM).is(403).problem())
                 .contains("sign-in-again");
+    }
+
+    @Test
+    void the_owner_mails_a_link_with_its_note_and_without_its_password() {
+        TestClient ada = invite(administrator(node), "ada").documented();
+        ada.write(FILES + "ada/offer.pdf", "text");
+        Document link = share(ada, "ada/offer.pdf", "Note", "As discussed", "Password", "sesame", "Label", "Stingy");
+        assertThat(mail(ada, link, "kim@example.com").one("Failure")).isEqualTo("no mail server is set");
+        save(url, SECRET).is(200);
+
+        assertThat(mail(ada, link, "Kim@example.com").is(200).document().get("Failure")).isEmpty();
+
+        assertThat(smtp.textsTo("kim@example.com")).singleElement().asString()
+                .contains("offer.pdf", "As discussed", link.text("Url").orElseThrow())
+                .doesNotContain("sesame", "Stingy");
+        assertThat(admin.read("/api/admin/audit")).contains("to kim@example.com");
+        mail(ada, link, "kim@example.com, eve@example.com").is(400);
+    }
+
+    @Test
+    void only_own_links_are_mailed_and_only_a_hundred_at_a_time() {
+        TestClient tom = invite(administrator(node), "tom");
+        TestClient manager = invite(administrator(node), "mia");
+        createGroup(administrator(node), "team", "tom:editor", "mia:manager");
+        Document link = share(tom, "team/");
+
+        mail(manager, link, "kim@example.com").is(403);
+        mail(invite(administrator(node), "eve"), link, "kim@example.com").is(404);
+        mail(tom, share(tom, "team/", "With", "eve"), "kim@example.com").is(403);
+        for (int i = 0; i < 100; i++) {
+            mail(tom, link, "kim@example.com").is(200);
+        }
+        mail(tom, link, "kim@example.com").is(429);
+    }
+
+    private static Reply mail(TestClient sender, Document link, String to) {
+        return sender.json("POST", "/api/drive/shares/" + link.text("Id").orElseThrow() + "/mail", "To", to);
     }
 
     private static Reply save(String server, String password) {

@@ -136,7 +136,7 @@ class RightsTableTest {
             write   | PUT files/{space}/{path}, POST files/{space}/{path}, DELETE files/{space}/{path}
             write   | PATCH files/{space}/{path}
             account | GET account, GET people, GET shares, POST shares, GET shares/received, DELETE shares/{id}
-            account | GET shares/rules, GET shares/links, PATCH shares/{id}
+            account | GET shares/rules, GET shares/links, PATCH shares/{id}, POST shares/{id}/mail
             account | GET reads/links/{id}
             session | GET reads/credentials, GET reads/credentials/{id}
             session | GET account/news, POST account/news/seen, GET account/notifications, PUT account/notifications

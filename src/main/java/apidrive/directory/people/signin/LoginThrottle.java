@@ -5,18 +5,20 @@ import static apidrive.common.problem.Problem.LOCKED_OUT;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.directory.base.secret.PasswordThrottle;
 import apidrive.directory.base.secret.Secret;
 
 /**
- * Limits the steps around a sign-in that need no account, such as registrations. It counts them in the directory, so
- * all nodes agree. Passwords have the {@link PasswordThrottle}, which shares the table. Thread-safe.
+ * Limits the steps around a sign-in that need no account, such as registrations, and e-mails. It counts them in the
+ * directory, so all nodes agree. Passwords have the {@link PasswordThrottle}, which shares the table. Thread-safe.
  */
 public final class LoginThrottle {
     private static final int PER_ADDRESS = 250;  // a whole office may take the same step at once
     private static final int PER_RECIPIENT = 5;
+    private static final int PER_SENDER = 100;
     private static final Duration PERIOD = PasswordThrottle.MEMORY;
     /** Changes no row if the limit is reached. */
     private static final String COUNT = """
@@ -47,6 +49,11 @@ public final class LoginThrottle {
     /** Counts an e-mail to a recipient. Throws LOCKED_OUT after five in 15 minutes. */
     public void countMail(String recipient) {
         count("e-mails to one recipient", recipient, PER_RECIPIENT);
+    }
+
+    /** Counts an e-mail that an account sends. Throws LOCKED_OUT after 100 in 15 minutes. */
+    public void countMailFrom(UUID account) {
+        count("e-mails from one account", account.toString(), PER_SENDER);
     }
 
     /** Deletes expired counters, also those of wrong passwords. */
