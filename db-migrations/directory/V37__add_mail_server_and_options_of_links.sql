@@ -52,3 +52,16 @@ COMMENT ON COLUMN directory.share.label IS
     'Name of a link for the people who share, of up to 255 characters; empty: none';
 COMMENT ON COLUMN directory.share.hides_download IS
     'Whether the page of a link has no download buttons; the link can still read the files';
+
+CREATE FUNCTION directory.audience_display_names(of_space integer, of_bucket bigint) RETURNS text
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    RETURN (SELECT string_agg(display_name, ', ' ORDER BY display_name) FROM directory.account
+             WHERE account = ANY (ARRAY(
+                   SELECT substring(subject FROM '^account (.*)')::uuid FROM directory.grant_in_force
+                    WHERE space = of_space AND bucket = of_bucket AND file = 0)));
+END
+$$;
+
+COMMENT ON FUNCTION directory.audience_display_names(integer, bigint) IS
+    'Returns the display names of the people and groups that a bucket''s policy and ACL name; null: none';

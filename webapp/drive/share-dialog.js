@@ -1,16 +1,14 @@
-// The dialogs that share a file or folder, and change a share. A page that uses them loads the session first, links
-// page.css, forms.css and parts.css, and has an element #spoken.
+// The dialogs that share a file or folder, and change a share.
 
 import { el } from '../shared/dom.js';
 import { button, form, iconButton, inputOf, linkField, openDialog, submit } from '../shared/forms.js';
 import { takeOverButton } from '../shared/hand-over.js';
 import { drive, send } from '../shared/http.js';
-import { faceTile, iconTile } from '../shared/icons.js';
-import { row } from '../shared/parts.js';
 import { qrCode } from '../shared/qr.js';
 import { visitsButton } from '../shared/reads.js';
 import { undoLinkButton } from '../shared/rewind/offers.js';
-import { actionsOf, allShares, badgeOf, isActive, isBucket, nameOf, subjectOf, termsOf } from '../shared/shares.js';
+import { actionsOf, isActive, nameOf, subjectOf } from '../shared/shares.js';
+import { accessList, holderOf } from './access-list.js';
 import { account } from './account.js';
 import { openMailDialog } from './mail-link.js';
 import { peopleField } from './people-field.js';
@@ -24,7 +22,7 @@ import { NO_RULES, chosenEnd, chosenRights, chosenTerms, endFields, linkFields, 
 export async function openShareDialog(target) {
   const dialog = openDialog(`Share “${nameOf(target)}”`);
   const rules = await send('GET', drive('shares/rules')).catch(() => NO_RULES); // the server checks them anyway
-  const existing = el('div', { class: 'stack', 'aria-live': 'polite', hidden: true });
+  const existing = el('div', { class: 'stack', 'aria-live': 'polite' });
   const create = async (values, more) => {
     const share = await send('POST', drive('shares'), {
       ...target,
@@ -45,7 +43,8 @@ export async function openShareDialog(target) {
   choose(rules.MayLink ? 0 : 1);
   dialog.show(rules.MayLink
     ? el('div', { class: 'tabs' }, tabs)
-    : el('p', { class: 'soft' }, 'Your administrator does not allow you to make links. You can share with colleagues.'),
+    : el('p', { class: 'soft' },
+      'Your administrator does not allow you to make links. You can share with colleagues.'),
     rules.MayLink && panels[0], panels[1], existing);
   showExisting(existing, target, rules);
   return dialog.closed;
@@ -85,8 +84,8 @@ function openEditDialog(share, rules, onSaved) {
   const isLink = share.Kind === 'link';
   const dialog = openDialog(isLink ? `Edit the link to “${nameOf(share)}”` : `Edit the share of “${nameOf(share)}”`);
   const settings = form([
-    rightsField(`${fullName(share)} can`, share, share.Rights),
-    ...isLink 
+    rightsField(`${subjectOf(share)} can`, share, share.Rights),
+    ...isLink
       ? linkFields(rules, share)
       : [el('div', { class: 'columns' }, endFields(NO_RULES, share)), noteFields('Note', share)],
     isLink && el('p', { class: 'soft' }, 'The link keeps its address.'),
@@ -105,43 +104,27 @@ function openEditDialog(share, rules, onSaved) {
 
 const linkCode = (url) => qrCode(url, 'QR code of the link', 'Scan to open');
 
-/** People choose their display names, so only the name tells two of them apart. */
-const fullName = (share) => (share.WithDisplayName && share.WithDisplayName !== share.With
-  ? `${share.WithDisplayName} (${share.With})`
-  : subjectOf(share));
-
-function shareTile(share) {
-  if (isBucket(share)) {
-    return iconTile('globe');
-  }
-  return share.With ? faceTile(share.WithDisplayName ?? share.With) : iconTile('link');
-}
-
-/** Lists the shares of the target in `box`, those that work first. */
+/** Lists in `box` who has access to the target. */
 async function showExisting(box, target, rules) {
-  const name = nameOf(target);
   const reload = () => showExisting(box, target, rules);
-  const shareRow = (share) =>
-    row(
-      { tile: shareTile(share), name: [fullName(share), ' ', badgeOf(share)], about: termsOf(share) },
-      share.Url && isActive(share) && iconButton('qr', 'QR code', name, () =>
+  const buttonsOf = (share) => {
+    const name = nameOf(share);
+    const hasUrl = share.Url && isActive(share);
+    return [
+      hasUrl && iconButton('qr', 'QR code', name, () =>
         openDialog(`Link to “${name}”`)
           .show(linkField('Link', share.Url, 'primary'), linkCode(share.Url))),
-      share.Url && isActive(share) && account.sendsMail
-        && iconButton('mail', 'Send by e-mail', name, () => openMailDialog(share)),
+      hasUrl && account.sendsMail && iconButton('mail', 'Send by e-mail', name, () => openMailDialog(share)),
       share.Kind === 'link' && share.MayChange && share.Rights.includes('read') && visitsButton(share.Id, name),
       share.MayTakeOver && takeOverButton([share], name, reload),
-      share.MayChange && iconButton('pen', 'Edit', fullName(share), () => openEditDialog(share, rules, reload)),
+      share.MayChange && iconButton('pen', 'Edit', holderOf(share), () => openEditDialog(share, rules, reload)),
       undoLinkButton(share, name),
       ...actionsOf(share, reload),
-    );
+    ];
+  };
   try {
-    const shares = (await allShares('shares')).sort((one, other) => Number(isActive(other)) - Number(isActive(one)))
-      .filter(({ Space, Path, IsInTrash }) => Space === target.Space && Path === target.Path && !IsInTrash);
-    box.replaceChildren(el('h3', {}, 'Shared with'), el('ul', { class: 'rows shares' }, shares.map(shareRow)));
-    box.hidden = shares.length === 0;
+    box.replaceChildren(...await accessList(target, buttonsOf));
   } catch (failure) {
     box.replaceChildren(el('p', { class: 'error' }, `The existing shares cannot be listed: ${failure.message}`));
-    box.hidden = false;
   }
 }

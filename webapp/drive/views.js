@@ -164,7 +164,10 @@ function audienceOf(folder) {
     contains(share, folder) && share.Rights.includes('see')
     && isActive(share) && !(isBucket(share) && share.With === null)
   );
-  return shares.length > 0 && `Shared with ${distinct(shares.map(subjectOf)).toLowerCase()}`;
+  const inSentence = (share) => (subjectOf(share) === share.WithDisplayName
+    ? share.WithDisplayName
+    : subjectOf(share).toLowerCase());
+  return shares.length > 0 && `Shared with ${distinct(shares.map(inSentence))}`;
 }
 
 function emptyFolder(folder) {

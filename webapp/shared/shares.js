@@ -33,8 +33,8 @@ export const urlOf = ({ Space, Path }) => drive(`files/${encodePath(`${Space}/${
 export const isBucket = ({ Kind }) => Kind === 'bucket';
 
 export const subjectOf = (share) => (isBucket(share)
-  ? AUDIENCES.get(share.With) ?? share.With
-  : { link: 'Anyone with the link', everybody: 'Everyone' }[share.Kind] ?? share.With);
+  ? AUDIENCES.get(share.With) ?? share.WithDisplayName
+  : { link: 'Anyone with the link', everybody: 'Everyone' }[share.Kind] ?? share.WithDisplayName ?? share.With);
 
 export const isActive = ({ State }) => State === 'active';
 

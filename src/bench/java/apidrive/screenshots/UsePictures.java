@@ -24,7 +24,7 @@ record UsePictures(Page page, Stage stage) {
         pictures.put("use-view", () -> files().click("Spring launch.md").see("A plan for rain").window());
         pictures.put("use-search", () -> page.open("mara", "/drive/#search/launch").size(1100, 500)
                 .see("Spring launch.md", "Launch budget.csv").window());
-        pictures.put("use-link", () -> files().click("Share: Price list.pdf").see("Shared with")
+        pictures.put("use-link", () -> files().click("Share: Price list.pdf").see("Who has access")
                 .fill("days", "30").dialog());
         pictures.put("use-share", () -> files().click("Share: Projects").see("Jonas Weber").click("With people")
                 .fill("name", "priya").click("See, download, add, change").dialog());

@@ -35,7 +35,7 @@ public final class ShareDocuments {
                 .with("IsInTrash", share.isInTrash()).with("State", share.state().text())
                 .with("BreaksRules", share.link().filter(Share.Link::breaksRules).isPresent())
                 .with("Note", share.presentation().note()).with("Label", share.presentation().label())
-                .with("HidesDownload", share.presentation().hidesDownload())
+                .with("HidesDownload", share.presentation().hidesDownload()).with("IsWithGroup", share.isWithGroup())
                 .with("Url", url.orElse(null));
     }
 }

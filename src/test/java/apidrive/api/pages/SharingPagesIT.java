@@ -13,6 +13,7 @@ import java.util.List;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** A link and a share through all their pages: those of the owner, a guest, a colleague and the administrator. */
@@ -70,7 +71,7 @@ class SharingPagesIT extends PageFixture {
         browser.awaitText("Tom Baker");
         browser.screenshot("sharing-people");
         browser.type("name", Keys.ARROW_UP, Keys.ENTER, Keys.ENTER);
-        browser.awaitText("Tom Baker (tb)");
+        browser.awaitElement(By.cssSelector("[aria-label='Edit: Tom Baker']"));
         browser.click("By link");
         browser.screenshot("sharing-ended");
         browser.click("Edit: Anyone with the link");

@@ -196,6 +196,7 @@ class PublicBucketsTest {
     @Test
     void a_signed_write_to_another_space_must_name_the_owner() {
         allow("neighbour", "s3:*", " /*");
+        assertThat(share().text("WithDisplayName")).hasValue("neighbour");
         S3Client sender = other.client();
 
         assertRefused("NoSuchBucket", () -> put(sender, "payroll", "mine"),

@@ -29,11 +29,12 @@ import apidrive.directory.base.right.Rights;
  *                  {@code everybody}, {@code all accounts}, or names with commas; empty if no grant is in force
  * @param creator   the owner, who created the share or took it over; empty for an administrator's token
  * @param createdBy display name of the creator
- * @param withDisplayName display name of the account or group; empty for other recipients
+ * @param withDisplayName display name of the account or group, or of those that a bucket names; otherwise empty
  */
 public record Share(UUID id, FilePath path, boolean isInTrash, String subject, Optional<String> with, Rights rights,
         Optional<Instant> endsAt, Optional<UUID> creator, String createdBy, Instant createdAt, Optional<Link> link,
-        EntryId entry, ShareState state, Optional<String> withDisplayName, Presentation presentation) {
+        EntryId entry, ShareState state, Optional<String> withDisplayName, boolean isWithGroup,
+        Presentation presentation) {
     /** The query that {@link #of} reads, without its WHERE clause. */
     public static final String SELECT = """
             SELECT id, space.name, path, top = 'trash/' AS is_in_trash, subject,
@@ -45,7 +46,9 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                         ELSE COALESCE(author.display_name, 'A former colleague') END AS created_by, share.created_at,
                    secret, password, max_downloads, downloads, share.space, share.entry, state,
                    note, label, hides_download,
-                   receiver.display_name AS receiver_display_name, %s AS breaks_rules
+                   CASE WHEN subject = 'bucket' THEN directory.audience_display_names(share.space, share.entry)
+                        ELSE receiver.display_name END AS receiver_display_name,
+                   receiver.is_group, %s AS breaks_rules
               FROM directory.share JOIN directory.right USING (space, entry, subject)
               JOIN directory.space USING (space)
               LEFT JOIN directory.account AS author ON author.account = creator
@@ -136,7 +139,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                 Optional.ofNullable(row.getObject("creator", UUID.class)), row.getString("created_by"),
                 Instants.instant(row, "created_at"), link, new EntryId(row.getInt("space"), row.getLong("entry")),
                 ShareState.parse(row.getString("state")),
-                Optional.ofNullable(row.getString("receiver_display_name")),
+                Optional.ofNullable(row.getString("receiver_display_name")), row.getBoolean("is_group"),
                 new Presentation(row.getString("note"), row.getString("label"), row.getBoolean("hides_download")));
     }
 }
