@@ -87,7 +87,8 @@ public final class AccountAdminResource {
     @Consumes(Format.JSON_TYPE)
     public Document create(Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
-        String name = fields.text("Name").or(() -> fields.text("DisplayName").map(Account::label).map(accounts::freeName))
+        String name = fields.text("Name")
+                .or(() -> fields.text("DisplayName").map(Account::label).map(accounts::freeName))
                 .orElseThrow(() -> MALFORMED.because("Name or DisplayName is missing"));
         Accounts.Draft draft = new Accounts.Draft(name, fields.text("DisplayName"),
                 fields.flag("IsGroup").orElse(false), fields.flag("IsAdministrator").orElse(false),

@@ -43,10 +43,10 @@ public final class AccountNames {
         return !isReserved(name) && !Sql.exists(connection, IS_TAKEN, name);
     }
 
-    /** Returns {@code projekte-koln} for "Projekte Köln"; empty without a Latin, Greek or Cyrillic letter or digit. */
+    /** Returns {@code koln} for "Köln"; empty without a digit or a Latin, Greek or Cyrillic letter. */
     public static Optional<String> derive(String text) {
-        String spelled = LowerCase.of(Normalizer.normalize(text, Normalizer.Form.NFKD)).replaceAll("\\p{M}", "").chars()
-                .mapToObj(AccountNames::spell).collect(joining());
+        String spelled = LowerCase.of(Normalizer.normalize(text, Normalizer.Form.NFKD)).replaceAll("\\p{M}", "")
+                .chars().mapToObj(AccountNames::spell).collect(joining());
         String name = CharMatcher.anyOf("._-").trimFrom(spelled.replaceAll("[^a-z0-9._]+", "-"));
         return Optional.of(name.substring(0, Math.min(name.length(), MAX_DERIVED))).filter(any -> !name.isEmpty());
     }
