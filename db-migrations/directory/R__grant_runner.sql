@@ -22,7 +22,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.provider, directory.provider_l
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.ldap_run TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.second_factor, directory.mail_status TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.mail_server TO "${runner}";
-GRANT SELECT, INSERT, DELETE ON directory.device_wipe TO "${runner}";
+GRANT SELECT, INSERT, DELETE ON directory.device_wipe, directory.former_name TO "${runner}";
 GRANT SELECT, INSERT ON directory.audit TO "${runner}";
 GRANT EXECUTE ON FUNCTION directory.delete_old_audit_rows(), directory.rebuild_word_index(),
       directory.rebuild_name_index(), directory.drop_unfinished_indexes() TO "${runner}";

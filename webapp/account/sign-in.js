@@ -124,7 +124,7 @@ export function registrationForm(done) {
   return pageCard('Create an account', 'You get a private space for your files.',
     form([
       field('Full name (optional)', { name: 'displayName', autocomplete: 'name' }),
-      nameField('Name for signing in', { autocomplete: 'username' }),
+      nameField('Name for signing in', { autocomplete: 'username', pattern: '[a-z0-9][a-z0-9._\\-]*' }),
       newPasswordField('Password'),
       emailField('E-mail address (optional)', { autocomplete: 'email' }),
     ], [submit('Create account')], register),

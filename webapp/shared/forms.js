@@ -26,7 +26,7 @@ import { sentence } from './format.js';
 const DAY = 86_400_000; // ms
 /** @type {[number | '', string][]} */
 const ENDS = [['', 'Never'], [1, 'In a day'], [7, 'In a week'], [30, 'In 30 days'], [365, 'In a year']];
-const NAME_RULE = 'Use only the letters a to z, digits, dots, hyphens and underscores, without spaces. '
+const NAME_RULE = 'Use only the letters a to z, digits, dots, hyphens and underscores. '
   + 'Begin with a letter or a digit.';
 
 /** Attributes of a field whose text the browser must not correct or complete. */
@@ -46,8 +46,9 @@ export function field(label, attributes, hint) {
  * The field `name` for the name of a new account or group. Capital letters become small ones as they are typed.
  * @param {string} label
  * @param {InputAttributes} [attributes]
+ * @param {string} [hint]
  */
-export function nameField(label, attributes = {}) {
+export function nameField(label, attributes = {}, hint = 'Letters, digits, dots and hyphens, such as maria.lopez.') {
   const input = ({ target }) => {
     const { value, selectionStart, selectionEnd } = target;
     if (/[A-Z]/.test(value)) {
@@ -60,11 +61,11 @@ export function nameField(label, attributes = {}) {
     name: 'name',
     required: true,
     maxlength: 64,
-    pattern: '[a-z0-9][a-z0-9._\\-]*',
+    pattern: '[a-z0-9][a-z0-9._@ \\-]*',
     ...VERBATIM,
     input,
     ...attributes,
-  }, 'Letters, digits, dots and hyphens, such as maria.lopez. It cannot be changed later.');
+  }, hint);
 }
 
 /**

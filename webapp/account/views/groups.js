@@ -22,7 +22,7 @@ export const groups = {
   icon: 'people',
   async build({ session, reload, place }) {
     const all = (await send('GET', drive('account'))).Spaces.filter((space) => space.IsGroup);
-    const group = all.find(({ Name }) => Name === place);
+    const group = all.find(({ Name }) => Name === place.replaceAll('%20', ' '));
     if (group) {
       return showGroup(group, session, reload);
     }

@@ -1,6 +1,6 @@
 // The dialogs that create and change accounts and groups. `tools` are what main.js gives to each view.
 
-import { button, emailField, field, form, openDialog, option, submit } from '../../../shared/forms.js';
+import { button, emailField, field, form, nameField, openDialog, option, submit } from '../../../shared/forms.js';
 import { usage } from '../../../shared/usage.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
@@ -14,11 +14,13 @@ import { NO_MEMBERS, membersField, saveMembers } from './members.js';
 
 export const titleOf = (account) => account.DisplayName || account.Name;
 
+const groupNameField = (group) =>
+  field('Name', { name: 'displayName', required: true, maxlength: 64, autocomplete: 'off', value: group?.DisplayName });
+
 export function createGroup(accounts, groups, { attempt, reload }) {
   const dialog = openDialog('New group');
-  const name = field('Name', { name: 'displayName', required: true, maxlength: 64, autocomplete: 'off' });
   dialog.show(
-    form([name, membersField(NO_MEMBERS, accounts)], [
+    form([groupNameField(), membersField(NO_MEMBERS, accounts)], [
       button('Cancel', dialog.close),
       submit('Create group'),
     ], async (values) => {
@@ -49,8 +51,10 @@ export async function edit(account, accounts, tools) {
       el('a', { class: 'button', href: `../drive/#${view}/${account.Name}` }, text)
     );
   dialog.show(usage(space, places && el('span', { class: 'row' }, places)), form([
-    el('div', { class: 'columns' }, displayNameField(account.DisplayName),
+    el('div', { class: 'columns' }, account.IsGroup ? groupNameField(account) : displayNameField(account.DisplayName),
       quotaField('Storage limit in GB', space.Quota)),
+    nameField(account.IsGroup ? 'Short name for addresses' : 'Name for signing in', { value: account.Name },
+      'If you change it, devices, keys and links go on working.'),
     !account.IsGroup && emailField('E-mail address (optional)', { value: account.Email }),
     account.IsGroup
       ? membersField(account, accounts)
@@ -91,9 +95,12 @@ export async function edit(account, accounts, tools) {
     if (account.IsGroup) {
       await saveMembers(account, accounts, values);
     }
+    if (values.name !== account.Name) {
+      await api.put(`accounts/${account.Name}`, { Name: values.name });
+    }
     dialog.close();
     await tools.reload();
-    tools.notify(`The changes to ${account.Name} are saved.`);
+    tools.notify(`The changes to ${values.displayName.trim() || values.name} are saved.`);
   }));
 }
 

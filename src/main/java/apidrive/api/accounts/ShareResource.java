@@ -82,7 +82,8 @@ public final class ShareResource {
         Fields fields = new Fields(body).only("Space", "Path", "Kind", "With", "Rights", "EndsAt", "Password",
                 "MaxDownloads", "Note", "Label", "HidesDownload");
         Rights rights = rights(fields.texts("Rights").orElse(List.of(Right.READ.text())));
-        Shares.Grant grant = new Shares.Grant(FilePath.parse(fields.required("Space"), fields.required("Path")),
+        String space = Authenticator.formerNames(request).present(fields.required("Space"));
+        Shares.Grant grant = new Shares.Grant(FilePath.parse(space, fields.required("Path")),
                 rights, fields.future("EndsAt", clock.instant()), Presentation.NONE.with(presentation(fields)));
         Optional<String> password = password(fields);
         Optional<Integer> limit = maxDownloads(fields);

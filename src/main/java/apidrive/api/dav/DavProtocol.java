@@ -64,7 +64,8 @@ public final class DavProtocol implements Protocol {
 
     private Answer dispatch(HttpServletRequest http, Optional<Identity> identity) throws IOException {
         Caller caller = authenticator.caller(http, identity, Optional.empty());
-        DavUrls urls = DavUrls.of(http);
+        DavUrls plain = DavUrls.of(http);
+        DavUrls urls = plain.with(Authenticator.formerNames(http), plain.requestPath(http).space());
         DavRequest request = methods.request(http, caller, urls, urls.requestPath(http));
         // Clients send their password only after a 401.
         if (request.path().isPublic()) {

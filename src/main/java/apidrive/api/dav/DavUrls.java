@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 import apidrive.common.wire.HeaderText;
+import apidrive.directory.base.identity.FormerNames;
 import apidrive.directory.base.path.FilePath;
 import apidrive.http.FileUrl;
 import apidrive.http.RequestPath;
@@ -29,6 +30,13 @@ public record DavUrls(String base, Function<String, FilePath> toPath, Function<F
         boolean hasPrefix = RequestPath.isIn(RequestPath.of(http), Set.of(PREFIX));
         return new DavUrls(http.getContextPath() + (hasPrefix ? PREFIX : ""), FileUrl::parseDecoded,
                 path -> path.equals(DavTree.ROOT) ? "" : path.space() + "/" + path);
+    }
+
+    /** Returns URLs that accept former names. Answers have the name {@code sent}, which the request has used. */
+    DavUrls with(FormerNames names, String sent) {
+        String present = names.present(sent);
+        return new DavUrls(base, toPath.andThen(names::present),
+                path -> toText.apply(path.space().equals(present) ? new FilePath(sent, path.keys()) : path));
     }
 
     /** Returns the path in the request line. Throws MALFORMED. */
@@ -64,7 +72,7 @@ public record DavUrls(String base, Function<String, FilePath> toPath, Function<F
     }
 
     private Optional<String> text(String url) {
-        String path = ORIGIN_OR_QUERY.matcher(url).replaceAll("");
+        String path = ORIGIN_OR_QUERY.matcher(url).replaceAll("").replace("%40", "@");  // the base may have a name
         return !RequestPath.isIn(path, Set.of(base)) ? Optional.empty()
                 : Optional.of(FileUrl.decoded(path.substring(Math.min(path.length(), base.length() + 1))));
     }

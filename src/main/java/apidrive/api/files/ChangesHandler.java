@@ -84,7 +84,7 @@ public final class ChangesHandler implements Handler {
         }
         Caller caller = authenticator.caller(request.http(), Optional.empty());
         try {
-            return feed.read(request.path().space(), caller, cursor, request.limit());
+            return feed.read(request.withPresentName().path().space(), caller, cursor, request.limit());
         } catch (ProblemException e) {
             if (e.problem() == FILE_NOT_FOUND) {
                 authenticator.require(request.http());  // many clients send their password only after a 401

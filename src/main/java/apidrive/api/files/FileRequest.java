@@ -20,6 +20,7 @@ import apidrive.http.ContentNegotiation;
 import apidrive.http.Fields;
 import apidrive.http.FileUrl;
 import apidrive.http.KnownParameters;
+import apidrive.http.auth.Authenticator;
 import apidrive.http.download.ObjectResponder;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -45,6 +46,11 @@ final class FileRequest {
 
     FilePath path() {
         return path;
+    }
+
+    /** Returns the request as it was sent, but with the present name of its space. The caller must be known. */
+    FileRequest withPresentName() {
+        return new FileRequest(http, Authenticator.formerNames(http).present(path));
     }
 
     boolean has(String parameter) {
@@ -113,7 +119,7 @@ final class FileRequest {
     /** Reads a parameter as a path, ignoring a leading slash. The parameter {@code space} can name another space. */
     FilePath path(String parameter) {
         String text = text(parameter);
-        return FilePath.parse(query.getOrDefault("space", path.space()),
+        return FilePath.parse(has("space") ? Authenticator.formerNames(http).present(text("space")) : path.space(),
                 text.startsWith("/") ? text.substring(1) : text);
     }
 

@@ -69,7 +69,7 @@ public final class FilesHandler extends FileRoutes {
         Drive drive = parts.drives().of(parts.authenticator().caller(http, client, Optional.of(secret)), http);
         String shownSecret = drive.caller().account().isEmpty() ? secret : null;
         try {
-            FileRequest request = sent.has("at") ? sent : resolveId(sent, drive);
+            FileRequest request = sent.has("at") ? sent.withPresentName() : resolveId(sent.withPresentName(), drive);
             Answer answer = switch (http.getMethod()) {
                 case "PUT" -> put(request, drive, isPublic ? shownSecret : null);
                 case "POST" -> change(request, drive, shownSecret);

@@ -71,7 +71,8 @@ public final class SearchResource {
         Parameters given = new Parameters(url);
         Query query = new Query(Terms.parse(given.text("q").orElse("")),
                 given.text("in").map(SearchResource::fields).orElse(Set.of(Query.Field.values())),
-                given.text("folder").map(SearchResource::folder), filter(given, caller));
+                given.text("folder").map(SearchResource::folder).map(Authenticator.formerNames(request)::present),
+                filter(given, caller));
         Search.Result result = search.find(query, caller, given.text("after").map(Cursor::parse).orElse(Cursor.FIRST),
                 (int) Math.max(1, given.number("limit", MAX_LIMIT).orElse(DEFAULT_LIMIT)));
         return new Document().with("Entries", result.matches().stream().map(SearchResource::describe).toList())

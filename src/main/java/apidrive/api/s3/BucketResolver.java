@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 
 import apidrive.api.s3.request.Operation;
 import apidrive.api.s3.request.S3Request;
+import apidrive.directory.base.identity.FormerNames;
 import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.BucketAction;
@@ -33,7 +34,7 @@ record BucketResolver(S3Storage storage, S3Request request, Caller sender, Funct
      * BUCKET_NOT_FOUND for a guest's signed write, unless it names the owner or its account has accepted the bucket.
      */
     Target target(Operation operation) {
-        Optional<String> expected = request.header("x-amz-expected-bucket-owner");
+        Optional<String> expected = owner("x-amz-expected-bucket-owner");
         // Programs ask whether their bucket exists, and otherwise create it. They must not find that of a stranger.
         boolean isOwn = operation == Operation.LIST_BUCKETS || operation == Operation.CREATE_BUCKET
                 || operation == Operation.HEAD_BUCKET && expected.isEmpty() && ownSpace().isPresent();
@@ -60,13 +61,18 @@ record BucketResolver(S3Storage storage, S3Request request, Caller sender, Funct
 
     /** Returns the target of the source of a copy. Throws FORBIDDEN if the sender is a guest that may not read it. */
     Target source(String bucket, String key, boolean hasVersionId) {
-        Optional<String> expected = request.header("x-amz-source-expected-bucket-owner");
+        Optional<String> expected = owner("x-amz-source-expected-bucket-owner");
         Optional<BucketNames.Claim> claim = foreign(bucket, expected);
         if (claim.isEmpty()) {
             return own(expected);
         }
         storage.guests().require(claim.get(), bucket, key, reading(hasVersionId), caller().asGuest());
         return guest(claim.get());
+    }
+
+    private Optional<String> owner(String header) {
+        return request.header(header)
+                .map(request.identity().map(Identity::formerNames).orElse(FormerNames.NONE)::present);
     }
 
     private Optional<BucketAction> action(Operation operation) {

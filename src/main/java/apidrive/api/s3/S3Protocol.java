@@ -1,5 +1,6 @@
 package apidrive.api.s3;
 
+import apidrive.directory.base.identity.Identity;
 import static apidrive.common.problem.Problem.BUCKET_NOT_FOUND;
 import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 import static jakarta.servlet.http.HttpServletResponse.SC_SERVICE_UNAVAILABLE;
@@ -46,6 +47,7 @@ public final class S3Protocol implements Protocol {
     private final S3Storage storage;
     private final AccessKeys keys;
     private final Signatures signatures;
+    private final RecentKeys recentKeys;
     private final Signatures ofRecentKeys;
     private final Authenticator authenticator;
     private final Optional<String> domain;
@@ -61,7 +63,8 @@ public final class S3Protocol implements Protocol {
         Function<String, Optional<AccessKeys.Key>> byId =
                 id -> configured.flatMap(key -> key.find(id)).or(() -> keys.find(id));
         this.signatures = new Signatures(byId, clock);
-        this.ofRecentKeys = new Signatures(new RecentKeys(byId)::find, clock);
+        this.recentKeys = new RecentKeys(byId);
+        this.ofRecentKeys = new Signatures(recentKeys::find, clock);
         this.authenticator = authenticator;
         this.domain = domain;
         this.clock = clock;
@@ -122,9 +125,17 @@ public final class S3Protocol implements Protocol {
             Answer answer = execute(http, request, slow);
             return form.map(sent -> sent.answer(answer)).orElse(answer);
         } catch (ProblemException e) {
-            // A recent key that has been revoked sees no bucket. Its client must not take the bucket for deleted.
-            boolean isRevoked = e.problem().isRefusal() && request.identity().filter(keys::hasEnded).isPresent();
-            throw isRevoked ? Signatures.unknownKey() : e;
+            request.identity().filter(any -> e.problem().isRefusal()).ifPresent(this::requireUnchanged);
+            throw e;
+        }
+    }
+
+    /** A recent key that was revoked or renamed sees no bucket. Its client must not take the bucket for deleted. */
+    private void requireUnchanged(Identity key) {
+        Identity fresh = keys.refresh(key).orElseThrow(Signatures::unknownKey);
+        if (!fresh.equals(key)) {
+            recentKeys.forget(key);
+            key.requireSameNames(fresh);
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import apidrive.common.text.LowerCase;
 import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.right.Caller;
 import apidrive.http.RequestPath;
@@ -43,6 +44,17 @@ public record SyncCall(HttpServletRequest http, String sentPath, Authenticator a
         Identity identity = authenticator.require(http);
         identity.requireAccount();
         return authenticator.caller(http, Optional.of(identity), Optional.empty());
+    }
+
+    /** Returns the name by which the app knows an account. An app signs out if the id of its user changes. */
+    public String knownName(String name) {
+        return Authenticator.formerNames(http).original(name);
+    }
+
+    /** Whether a name that the app has sent means the caller, in any case of letters. */
+    public boolean isNameOf(Caller caller, String sent) {
+        String name = LowerCase.of(sent);
+        return name.equals(caller.name()) || Authenticator.formerNames(http).present(name).equals(caller.name());
     }
 
     /** Throws METHOD_NOT_ALLOWED unless the request has one of these methods. */

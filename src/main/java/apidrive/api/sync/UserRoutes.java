@@ -27,11 +27,11 @@ public record UserRoutes(Profiles profiles) implements SyncRoutes {
         call.requireMethod("GET", "HEAD");
         Authenticator.admitLimited(call.http());
         Caller caller = call.caller();
-        if (call.path().startsWith(BY_NAME) && !call.path().equals(BY_NAME + caller.name())) {
+        if (call.path().startsWith(BY_NAME) && !call.isNameOf(caller, call.path().substring(BY_NAME.length()))) {
             throw NOT_FOUND.because("an app can read only the profile of its own user");
         }
         Profiles.Profile profile = profiles.of(caller);
-        return Ocs.ok(new Document().with("id", caller.name()).with("enabled", true)
+        return Ocs.ok(new Document().with("id", call.knownName(caller.name())).with("enabled", true)
                 .with("display-name", profile.displayName()).with("displayname", profile.displayName())
                 .with("email", profile.email().orElse(null)).with("groups", profile.groups())
                 .with("quota", quota(profile)), call.http());

@@ -80,7 +80,7 @@ final class KeyOptions extends ServerOptions {
 
     /** Returns the name in {@code drive:@NAME/}, or that of the account for {@code drive:/}. */
     String spaceName(String text) throws InterruptedException {
-        if (!text.matches("drive:(@[a-z0-9][a-z0-9._-]*)?/?")) {
+        if (!text.matches("drive:(@[a-z0-9][a-z0-9._@ -]*)?/?")) {
             throw new CommandFailure(ExitCode.USAGE, "name a whole space: drive:/ is your own, drive:@NAME/ that of a "
                     + "group");
         }

@@ -40,7 +40,7 @@ public record DrivePath(Optional<String> space, String path) {
         if (text.startsWith(SCHEME + "@")) {
             space = Optional.of(names.get(0).substring(1));
             names = names.subList(1, names.size());
-            if (!space.get().matches("[a-z0-9][a-z0-9._-]*")) {
+            if (!space.get().matches("[a-z0-9][a-z0-9._@ -]*")) {
                 throw new IllegalArgumentException("'" + text + "' has no valid space name after the @; "
                         + "an example is drive:@public/");
             }

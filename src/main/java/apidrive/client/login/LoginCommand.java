@@ -3,6 +3,7 @@ package apidrive.client.login;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
@@ -112,7 +113,8 @@ public final class LoginCommand extends Subcommand {
     private Login createToken(String jwt, String name, Document request) throws InterruptedException {
         Document token = new NodeQuery(server, jwt).via(nodes)
                 .send("POST", server.api("account/credentials"), request);
-        Login login = new Login(server, member(token, "User"), member(token, "Secret"));
+        Login login = new Login(server, member(token, "User", text -> TokenFile.isValid(text.replace(" ", ""))),
+                member(token, "Secret", TokenFile::isValid));
         if (namesAccount(name) && !login.account().equals(name)) {
             revoke(server, login.token(), "the new token");
             throw new CommandFailure(ExitCode.FAILED, server + " answered with another account than " + name
@@ -121,9 +123,10 @@ public final class LoginCommand extends Subcommand {
         return login;
     }
 
-    /** False for an e-mail address, and for the empty name of a sign-in through a browser. */
-    private static boolean namesAccount(String name) {
-        return !name.isEmpty() && !name.contains("@");
+    /** False for the empty name of a sign-in through a browser, and for an address that is not known as a name. */
+    private boolean namesAccount(String name) {
+        return !name.isEmpty() && (!name.contains("@") || new Keyring(server).knows(name)
+                || Login.at(server).filter(login -> login.account().equals(name)).isPresent());
     }
 
     private void save(Login login) throws InterruptedException {
@@ -145,8 +148,8 @@ public final class LoginCommand extends Subcommand {
         }
     }
 
-    private String member(Document answer, String name) {
-        return answer.text(name).filter(TokenFile::isValid).orElseThrow(() ->
+    private String member(Document answer, String name, Predicate<String> isValid) {
+        return answer.text(name).filter(isValid).orElseThrow(() ->
                 new CommandFailure(ExitCode.FAILED, server + ": its answer has no usable " + name));
     }
 

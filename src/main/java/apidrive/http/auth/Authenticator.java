@@ -15,6 +15,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.base.connection.DirectoryConnection;
 import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.identity.FormerNames;
 import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.identity.RecentSignIn;
 import apidrive.directory.base.right.Caller;
@@ -36,6 +37,7 @@ import jakarta.servlet.http.HttpServletRequest;
  */
 public final class Authenticator {
     private static final String ADMITS_LIMITED = "apidrive.admits-limited";
+    private static final String FORMER_NAMES = "apidrive.former-names";
     private static final String STRICT = "; HttpOnly; SameSite=Strict";
 
     /** Answers a request of a client, which is empty if it is not signed in. */
@@ -63,6 +65,11 @@ public final class Authenticator {
     /** Declares that the route of this request applies the limit of a credential, or reveals nothing beyond it. */
     public static void admitLimited(HttpServletRequest request) {
         request.setAttribute(ADMITS_LIMITED, true);
+    }
+
+    /** Returns the former names that the client may use; none until the route has asked for its {@link #caller}. */
+    public static FormerNames formerNames(HttpServletRequest request) {
+        return request.getAttribute(FORMER_NAMES) instanceof FormerNames names ? names : FormerNames.NONE;
     }
 
     /** Returns the client, even if it is limited; empty if it is not signed in. */
@@ -93,7 +100,7 @@ public final class Authenticator {
             return work.answer(Optional.of(admit(reused.get(), request)));
         } catch (ProblemException e) {
             if (e.problem().isRefusal()) {
-                find(request);
+                find(request).ifPresent(reused.get()::requireSameNames);
             }
             throw e;
         }
@@ -292,6 +299,7 @@ public final class Authenticator {
     /** Makes the request end with the access of an identity, and take its turns in the gate. */
     private void bind(HttpServletRequest request, Identity identity) {
         AccessCheckFilter.watch(request, actor(identity, request)::requireAccess);
+        request.setAttribute(FORMER_NAMES, identity.formerNames());
         RequestScope.admission(request).identify(identity.name());
     }
 

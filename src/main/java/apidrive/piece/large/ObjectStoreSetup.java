@@ -29,7 +29,7 @@ import apidrive.piece.cloud.Clouds;
  */
 public final class ObjectStoreSetup implements Job {
     private static final Duration IDLE = Duration.ofDays(1);
-    /** No account has a blank in its name. */
+    /** No account can have this name. */
     private static final Caller OPERATOR =
             new Caller("server settings", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of());
 

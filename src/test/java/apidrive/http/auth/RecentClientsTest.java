@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
+import apidrive.directory.base.identity.FormerNames;
 import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.CredentialLimit;
@@ -23,7 +24,8 @@ class RecentClientsTest {
     private static long countKept(String folder) {
         CredentialLimit limit = new CredentialLimit(
                 Optional.of(new CredentialLimit.Folder(FilePath.parse("ada", folder), 1)), CredentialLimit.Access.ALL);
-        Identity ada = new Identity("ada", Optional.empty(), false, Optional.empty(), Optional.empty(), limit);
+        Identity ada = new Identity("ada", Optional.empty(), false, Optional.empty(), Optional.empty(), limit,
+                FormerNames.NONE);
         RecentClients recent = new RecentClients();
         IntStream.range(0, CLIENTS).forEach(number -> recent.update("secret" + number, Optional.of(ada)));
         return IntStream.range(0, CLIENTS)

@@ -113,6 +113,7 @@ public final class AccountAdminResource {
         }
         accounts.update(name, new AccountUpdate(fields.text("DisplayName"), fields.flag("IsAdministrator"),
                 fields.flag("IsDisabled")), AccessFilter.actor(request));
+        fields.text("Name").ifPresent(wanted -> accounts.rename(name, wanted, AccessFilter.actor(request)));
     }
 
     @DELETE

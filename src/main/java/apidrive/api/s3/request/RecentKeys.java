@@ -36,4 +36,9 @@ public final class RecentKeys {
             return found;
         });
     }
+
+    /** Makes the next request of this client read its key again. */
+    public void forget(Identity client) {
+        keys.asMap().values().removeIf(key -> key.identity().equals(client));
+    }
 }

@@ -49,7 +49,7 @@ public final class FileProperties implements PropertySource {
                 always("oc:size", entry -> entry.resource().size()),
                 always("oc:permissions", entry -> permissions(entry, request.tree().caller())),
                 ofFolder("oc:data-fingerprint", entry -> request.tree().dataFingerprint()),
-                always("oc:owner-id", entry -> entry.resource().path().space()),
+                always("oc:owner-id", entry -> request.call().knownName(entry.resource().path().space())),
                 always("oc:owner-display-name", entry -> entry.resource().path().space()),
                 ofFile(Checksums.PROPERTY, Checksums::property),
                 ofFile("nc:upload_time", version -> version.storedAt().getEpochSecond()),

@@ -18,13 +18,11 @@ import apidrive.api.dav.Multistatus;
 import apidrive.api.dav.PropertyNames;
 import apidrive.api.dav.Xml;
 import apidrive.common.problem.ProblemException;
-import apidrive.directory.base.right.Caller;
 import apidrive.directory.features.search.Condition;
 import apidrive.directory.features.search.Condition.Comparison;
 import apidrive.directory.features.search.Condition.Field;
 import apidrive.directory.features.search.TreeQuery;
 import apidrive.http.FileUrl;
-import jakarta.servlet.http.HttpServletRequest;
 import org.w3c.dom.Element;
 
 /**
@@ -48,12 +46,12 @@ final class SearchBody {
             "d:getlastmodified", Field.MODIFIED, "nc:metadata-photos-original_date_time", Field.MODIFIED);
 
     private final Element search;
-    private final Caller caller;
+    private final TreeRequest request;
 
-    SearchBody(HttpServletRequest http, Caller caller) throws IOException {
-        this.search = child(new Xml().read(http, "searchrequest")
+    SearchBody(TreeRequest request) throws IOException {
+        this.search = child(new Xml().read(request.http(), "searchrequest")
                 .orElseThrow(() -> MALFORMED.because("a search needs a body")), "basicsearch");
-        this.caller = caller;
+        this.request = request;
         requireOnly(search, "d:select", "d:from", "d:where", "d:orderby", "d:limit");
     }
 
@@ -66,9 +64,10 @@ final class SearchBody {
         Element scope = only(child(search, "from"));
         Matcher href = SCOPE.matcher(child(scope, "href").getTextContent());
         boolean isDeep = Xml.child(scope, "depth").stream().allMatch(depth -> text(depth).equals("infinity"));
-        if (!href.matches() || !FileUrl.decoded(href.group(1)).equals(caller.name()) || !isDeep) {
-            throw MALFORMED.because("the scope must be /files/" + caller.name() + " or a folder in it, with the depth "
-                    + "infinity");
+        if (!href.matches() || !isDeep
+                || !request.call().isNameOf(request.tree().caller(), FileUrl.decoded(href.group(1)))) {
+            throw MALFORMED.because("the scope must be /files/" + request.user() + " or a folder in it, with the "
+                    + "depth infinity");
         }
         return href.group(2);
     }
@@ -132,7 +131,7 @@ final class SearchBody {
             case "d:getcontenttype d:like" -> group(STARTS_WITH, literal).map(Condition::typeStartsWith);
             case "d:getcontenttype d:eq" ->
                     Optional.of(literal.equals(FOLDER_TYPE) ? Condition.IS_FOLDER : Condition.typeIs(literal));
-            case "oc:favorite d:eq" -> Optional.of(Condition.isFavouriteOf(caller.account().orElseThrow()))
+            case "oc:favorite d:eq" -> request.tree().caller().account().map(Condition::isFavouriteOf)
                     .filter(any -> Set.of("1", "yes", "true").contains(literal));
             default -> Optional.ofNullable(FIELDS.get(property))
                     .filter(field -> field != Field.NAME && COMPARISONS.containsKey(name))

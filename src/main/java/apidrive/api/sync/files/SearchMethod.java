@@ -19,7 +19,7 @@ public record SearchMethod(Search search, Listings listings) {
     /** The iOS app asks for pages in header fields. Each page is a search of its own, so it needs no token. */
     Answer answer(TreeRequest request) throws IOException {
         PersonalTree tree = request.tree();
-        SearchBody body = new SearchBody(request.http(), tree.caller());
+        SearchBody body = new SearchBody(request);
         Multistatus wanted = body.wanted();
         boolean isPage = "true".equals(request.http().getHeader(PAGINATE));
         long skipped = isPage ? header(request, "-Offset").orElse(0L) : 0;

@@ -47,7 +47,7 @@ public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted
         request.requireOwn(ROUTE);
         Caller caller = request.tree().caller();
         caller.limit().requireNone();  // before a listing begins
-        Matcher path = PATH.matcher(call.path().substring((ROUTE + "/" + caller.name()).length()));
+        Matcher path = PATH.matcher(call.path().substring((ROUTE + "/" + request.user()).length()));
         if (!path.matches()) {
             throw missing();
         }
@@ -131,8 +131,7 @@ public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted
     }
 
     private static DavUrls urls(TreeRequest request, String folder) {
-        return new DavUrls(request.call().root() + ROUTE + "/" + request.tree().caller().name() + "/" + folder,
-                request.urls().toPath(), request.urls().toText());
+        return new DavUrls(request.ownUrl(ROUTE) + "/" + folder, request.urls().toPath(), request.urls().toText());
     }
 
     private Drive drive(TreeRequest request) {

@@ -3,17 +3,25 @@ package apidrive.api.sync.files;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import apidrive.api.dav.DavUrls;
 import apidrive.api.sync.SyncCall;
 import apidrive.common.sql.Database;
 import apidrive.directory.protocols.sync.PersonalTree;
+import apidrive.http.FileUrl;
 import apidrive.http.RequestPath;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 
-/** A request of a signed-in person, with the tree that they see. Not thread-safe. */
-public record TreeRequest(SyncCall call, PersonalTree tree, DavUrls urls) {
+/**
+ * A request of a signed-in person, with the tree that they see. Not thread-safe.
+ *
+ * @param user the person's name as the URL has it; if it has none, as the app knows it
+ */
+public record TreeRequest(SyncCall call, PersonalTree tree, DavUrls urls, String user) {
+    private static final Pattern NAME_IN_PATH = Pattern.compile("/remote\\.php/dav/[^/]+/([^/]+)");
     static final String FILES = "/remote.php/dav/files";
     /** The address of the same tree that older apps and other WebDAV clients use. */
     static final String WITHOUT_NAME = "/remote.php/webdav";
@@ -23,8 +31,12 @@ public record TreeRequest(SyncCall call, PersonalTree tree, DavUrls urls) {
         Authenticator.admitLimited(call.http());
         PersonalTree tree = new PersonalTree(database, call.caller());
         boolean hasName = !RequestPath.isIn(call.path(), Set.of(WITHOUT_NAME));
-        String base = call.root() + (hasName ? FILES + "/" + tree.caller().name() : WITHOUT_NAME);
-        return new TreeRequest(call, tree, new DavUrls(base, tree::resolve, path -> tree.pathOf(path).orElse("")));
+        Matcher sent = NAME_IN_PATH.matcher(call.path());
+        String user = sent.lookingAt() && call.isNameOf(tree.caller(), sent.group(1)) ? sent.group(1)
+                : call.knownName(tree.caller().name());
+        String base = hasName ? url(call, FILES, user) : call.root() + WITHOUT_NAME;
+        return new TreeRequest(call, tree, new DavUrls(base, tree::resolve, path -> tree.pathOf(path).orElse("")),
+                user);
     }
 
     public HttpServletRequest http() {
@@ -33,9 +45,17 @@ public record TreeRequest(SyncCall call, PersonalTree tree, DavUrls urls) {
 
     /** Throws NOT_FOUND unless the path is below {@code route}, followed by the name of the signed-in person. */
     public void requireOwn(String route) {
-        String own = route + "/" + tree.caller().name();
-        if (!RequestPath.isIn(call.path(), Set.of(own))) {
-            throw NOT_FOUND.because("your files are at " + call.root() + own + "/");
+        if (!RequestPath.isIn(call.path(), Set.of(route + "/" + user))) {
+            throw NOT_FOUND.because("your files are at " + ownUrl(route) + "/");
         }
+    }
+
+    /** Returns the URL of the person's folder below a route, without scheme, host and a slash at its end. */
+    String ownUrl(String route) {
+        return url(call, route, user);
+    }
+
+    private static String url(SyncCall call, String route, String user) {
+        return call.root() + route + "/" + FileUrl.encoded(user).replace("%40", "@");
     }
 }

@@ -151,8 +151,7 @@ public record UploadRoutes(Database database, SyncUploads uploads, DavMethods da
         Multipart upload = uploads.get(name, request.tree().caller());
         admitParts(upload, request);
         List<NamedPart> parts = Listings.wantsChildren(request.http()) ? uploads.list(upload) : List.of();
-        String href = request.call().root() + UPLOADS + "/" + request.tree().caller().name() + "/"
-                + FileUrl.encoded(name) + "/";
+        String href = request.ownUrl(UPLOADS) + "/" + FileUrl.encoded(name) + "/";
         return Multistatus.answer(request.http(), output -> {
             output.add(wanted.folder(href));
             for (NamedPart part : parts) {

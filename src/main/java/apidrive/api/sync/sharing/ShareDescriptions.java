@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.api.sync.SyncCall;
 import apidrive.common.wire.Document;
 import apidrive.directory.base.identity.Account;
 import apidrive.directory.base.right.Subjects;
@@ -28,11 +29,13 @@ final class ShareDescriptions {
     private final Accounts accounts;
     private final URI url;
     private final PersonalTree tree;
+    private final SyncCall call;
     private final ShareAccess access;
     private final Map<UUID, Optional<Account>> byId = new HashMap<>();
     private final Map<String, Optional<Account>> byName = new HashMap<>();
 
-    ShareDescriptions(Shares shares, Accounts accounts, URI url, PersonalTree tree) {
+    ShareDescriptions(Shares shares, Accounts accounts, URI url, PersonalTree tree, SyncCall call) {
+        this.call = call;
         this.shares = shares;
         this.accounts = accounts;
         this.url = url;
@@ -50,8 +53,8 @@ final class ShareDescriptions {
                     .with("can_edit", !isReceived && access.mayChange(share))
                     .with("can_delete", !isReceived).with("stime", share.createdAt().getEpochSecond())
                     .with("expiration", ShareForm.lastDay(share).map(day -> day + " 00:00:00").orElse(null))
-                    .with("uid_owner", creator.map(Account::name).orElse(space))
-                    .with("displayname_owner", share.createdBy()).with("uid_file_owner", space)
+                    .with("uid_owner", call.knownName(creator.map(Account::name).orElse(space)))
+                    .with("displayname_owner", share.createdBy()).with("uid_file_owner", call.knownName(space))
                     .with("displayname_file_owner", account(space).map(Account::displayName).orElse(space))
                     .with("note", share.presentation().note()).with("label", share.presentation().label())
                     .with("hide_download", share.presentation().hidesDownload() ? 1 : 0)

@@ -62,8 +62,8 @@ public final class ShareRoutes implements SyncRoutes {
     private Answer all(SyncCall call) {
         call.requireMethod("GET", "POST");
         PersonalTree tree = new PersonalTree(database, call.caller());
-        return Ocs.ok(call.http().getMethod().equals("GET") ? list(Form.query(call.http()), tree)
-                : describe(create(ShareForm.read(call.http()), tree), tree), call.http());
+        return Ocs.ok(call.http().getMethod().equals("GET") ? list(Form.query(call.http()), tree, call)
+                : describe(create(ShareForm.read(call.http()), tree), tree, call), call.http());
     }
 
     private Answer one(SyncCall call) {
@@ -71,9 +71,9 @@ public final class ShareRoutes implements SyncRoutes {
         PersonalTree tree = new PersonalTree(database, call.caller());
         Share share = queries.byNumber(number(call.path().substring(PATH.length() + 1)), tree.caller());
         return Ocs.ok(switch (call.http().getMethod()) {
-            case "GET" -> List.of(describe(share, tree));
+            case "GET" -> List.of(describe(share, tree, call));
             case "PUT" -> describe(updates.update(share,
-                    ShareForm.read(call.http()).update(share, clock.instant()), tree.caller()), tree);
+                    ShareForm.read(call.http()).update(share, clock.instant()), tree.caller()), tree, call);
             default -> {
                 shares.delete(share.id(), tree.caller());
                 yield List.of();
@@ -82,7 +82,7 @@ public final class ShareRoutes implements SyncRoutes {
     }
 
     /** The apps ask for no further page, and would take the first for all shares. */
-    private List<Document> list(Form query, PersonalTree tree) {
+    private List<Document> list(Form query, PersonalTree tree, SyncCall call) {
         Caller caller = tree.caller();
         Optional<FilePath> path = query.text("path").filter(text -> !text.isEmpty()).map(text -> find(text, tree));
         boolean isReceived = isSet(query, "shared_with_me");
@@ -97,7 +97,7 @@ public final class ShareRoutes implements SyncRoutes {
         if (page.hasMore()) {
             throw TOO_LARGE.because("these are too many shares for an app; the browser shows them all");
         }
-        ShareDescriptions descriptions = new ShareDescriptions(shares, accounts, url, tree);
+        ShareDescriptions descriptions = new ShareDescriptions(shares, accounts, url, tree, call);
         return page.items().stream().filter(share -> !isReceived || path.map(share.path()::equals).orElse(true))
                 .flatMap(share -> descriptions.describe(share, isReceived).stream()).toList();
     }
@@ -118,8 +118,8 @@ public final class ShareRoutes implements SyncRoutes {
         return shares.create(grant, Subjects.account(recipient.id()), tree.caller());
     }
 
-    private Document describe(Share share, PersonalTree tree) {
-        return new ShareDescriptions(shares, accounts, url, tree).describe(share, false)
+    private Document describe(Share share, PersonalTree tree, SyncCall call) {
+        return new ShareDescriptions(shares, accounts, url, tree, call).describe(share, false)
                 .orElseThrow(() -> NOT_FOUND.because("the shared file is no longer among your files"));
     }
 

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     "  apidrive undo bob --since '2026-12-27 14:00' --also all"})
 public final class UndoCommand extends RewindingCommand {
     private static final String ROW = "%-36s  %-7s  %7s  %-18s  %-12s  %s%n";
-    private static final String ID_OR_SHORT_NAME = "[A-Za-z0-9][A-Za-z0-9._-]*";
+    private static final String ID_OR_SHORT_NAME = "[A-Za-z0-9][A-Za-z0-9._@ -]*";
 
     @Parameters(arity = "0..1", paramLabel = "ACTOR",
             description = "An id from the list, the name of a device or key, or the short name of a person.")
@@ -113,7 +113,8 @@ public final class UndoCommand extends RewindingCommand {
 
     private Optional<Document> ask(String idOrShortName) throws InterruptedException {
         try {
-            return Optional.of(drive.authenticated().get(drive.server().api("actors/" + idOrShortName)));
+            return Optional.of(
+                    drive.authenticated().get(drive.server().api("actors/" + ServerUrl.encoded(idOrShortName))));
         } catch (Refusal refusal) {
             if (refusal.is(Problem.NOT_FOUND)) {
                 return Optional.empty();

@@ -21,7 +21,7 @@ public record Account(UUID id, String name, String displayName, boolean isGroup,
         boolean hasSecondFactor) {
     /** Characters of a display name. */
     public static final int MAX_LABEL = 64;
-    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._@ -]{0,63}");
     private static final Pattern EMAIL = Pattern.compile("[a-z0-9._%+'=-]{1,64}@[a-z0-9][a-z0-9.-]{0,188}");
 
     /** Returns a name in lower case, as it is stored; empty if no account can have it. */

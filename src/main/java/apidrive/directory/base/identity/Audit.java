@@ -54,7 +54,8 @@ public final class Audit {
             INSERT INTO directory.audit (actor, client, action, subject, outcome, server, account, credential)
             VALUES (?, ?::cidr, ?, ?, ?, ?, ?::uuid, ?::uuid)""";
     private static final String PAGE = """
-            SELECT number, at, actor, client::text, action, subject, outcome, server
+            SELECT number, at, directory.present_name(account, actor, at), client::text, action, subject, outcome,
+                   server
               FROM directory.audit WHERE number < ? ORDER BY number DESC LIMIT ?""";
 
     /**

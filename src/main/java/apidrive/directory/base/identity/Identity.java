@@ -1,5 +1,6 @@
 package apidrive.directory.base.identity;
 
+import static apidrive.common.problem.Problem.BUSY;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.time.Duration;
@@ -18,15 +19,15 @@ import apidrive.directory.base.right.CredentialLimit;
  * @param limit   the limit of that credential
  */
 public record Identity(String name, Optional<UUID> account, boolean isAdministrator, Optional<UUID> session,
-        Optional<UUID> token, CredentialLimit limit) {
+        Optional<UUID> token, CredentialLimit limit, FormerNames formerNames) {
     /** How long a node may reuse an identity that {@link #isReusable}. */
     public static final Duration REUSE = Duration.ofSeconds(1);
-    private static final int CACHED_BYTES = 500;  // without a folder
+    private static final int CACHED_BYTES = 500;  // without a folder; as much again for each former name
 
     /** An identity with all rights of its account. */
     public Identity(String name, Optional<UUID> account, boolean isAdministrator, Optional<UUID> session,
             Optional<UUID> token) {
-        this(name, account, isAdministrator, session, token, CredentialLimit.NONE);
+        this(name, account, isAdministrator, session, token, CredentialLimit.NONE, FormerNames.NONE);
     }
 
     /** An identity that another node has authenticated. */
@@ -45,6 +46,13 @@ public record Identity(String name, Optional<UUID> account, boolean isAdministra
                 && limit.path().stream().allMatch(folder -> folder.space().equals(name));
     }
 
+    /** Throws BUSY if this identity was reused although its account, which is now {@code fresh}, has been renamed. */
+    public void requireSameNames(Identity fresh) {
+        if (!formerNames.equals(fresh.formerNames)) {
+            throw BUSY.because("this account or one of its groups has just been renamed; try again", REUSE);
+        }
+    }
+
     /** Returns the account. Throws FORBIDDEN if there is none. */
     public UUID requireAccount() {
         return account.orElseThrow(() -> FORBIDDEN.because("this token or session has no account; sign in with one"));
@@ -61,6 +69,6 @@ public record Identity(String name, Optional<UUID> account, boolean isAdministra
 
     /** The approximate memory of an entry of a cache that has this identity. */
     public int cachedBytes() {
-        return CACHED_BYTES + limit.path().map(FilePath::pageBytes).orElse(0);
+        return CACHED_BYTES * (1 + formerNames.renamings().size()) + limit.path().map(FilePath::pageBytes).orElse(0);
     }
 }

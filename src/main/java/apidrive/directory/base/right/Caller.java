@@ -37,7 +37,7 @@ import apidrive.directory.base.path.FilePath;
 public record Caller(String name, String client, boolean isAdministrator, Optional<UUID> account,
         Optional<String> secret, List<String> otherSubjects, Set<UUID> lockTokens, Optional<UUID> credential,
         CredentialLimit limit, Owner owner, Optional<UUID> session, Optional<String> sender) {
-    /** The job that applies the lifecycle rules of buckets. No account has a blank in its name. */
+    /** The job that applies the lifecycle rules of buckets. No account can have its name. */
     public static final Caller LIFECYCLE =
             new Caller("lifecycle rule", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of());
 

@@ -31,11 +31,6 @@ public final class TrashGroups {
         return caller.name() + " " + caller.client() + (isMoved ? " move" : "");
     }
 
-    /** Returns the name of the caller in a value of {@link #client}. */
-    public static String name(String client) {
-        return client.replaceFirst(" \\S*( move)?$", "");
-    }
-
     /** Returns the group of a new item. A new group makes the client's other deletions wait until the commit. */
     public static UUID find(Connection connection, int space, String client, Instant now) throws SQLException {
         Optional<UUID> group = last(connection, space, client, now);

@@ -15,15 +15,19 @@ import apidrive.common.sql.Sql;
 /** Searches the log of all spaces, newest rows first. For administrators: it checks no rights. Thread-safe. */
 public final class LogSearch {
     private static final String SEARCH = """
-            SELECT (SELECT name FROM directory.space WHERE space = change.space) AS space_name, %2$s AS source, *
-              FROM (SELECT actor = COALESCE(?, actor) AND action = COALESCE(?, action)
+            SELECT (SELECT name FROM directory.space WHERE space = change.space) AS space_name, %2$s AS source,
+                   directory.present_name(account, actor, at) AS actor, client, position, at, number, step, is_match,
+                   action, entry, is_folder, path, old_path, %3$s AS detail, files, account, rewind, undone
+              FROM (SELECT COALESCE(account = (SELECT account FROM directory.account WHERE name = ?),
+                                    actor = ?, true) AND action = COALESCE(?, action)
                            AND strpos(lower(concat_ws(E'\\n', path, old_path)), lower(?)) > 0 AS is_match, *
                       FROM (SELECT row_number() OVER (ORDER BY at DESC, number DESC) AS step, *
                               FROM directory.change
                              WHERE (?::integer IS NULL OR space = ?) AND at >= ? AND at < ? AND (at, number) < (?, ?)
                              ORDER BY at DESC, number DESC LIMIT %1$d) AS examined) AS change
              WHERE is_match OR step = %1$d
-             ORDER BY at DESC, number DESC LIMIT ?""".formatted(Slice.MAX_EXAMINED, LoggedChange.SOURCE);
+             ORDER BY at DESC, number DESC LIMIT ?"""
+            .formatted(Slice.MAX_EXAMINED, LoggedChange.SOURCE, LoggedChange.DETAIL);
     private static final String SPACE = "SELECT space FROM directory.space WHERE name = ?";
 
     /**
@@ -57,7 +61,8 @@ public final class LogSearch {
         return database.inSnapshot(connection -> {
             Integer space = filter.space().isEmpty() ? null : number(connection, filter.space().get());
             return step.run(connection, SEARCH, LogSearch::match, match -> match.change().pageBytes(),
-                    filter.actor().orElse(null), filter.action().orElse(null), filter.path(), space, space);
+                    filter.actor().orElse(null), filter.actor().orElse(null), filter.action().orElse(null),
+                    filter.path(), space, space);
         });
     }
 

@@ -27,6 +27,11 @@ public record LoggedChange(long position, Instant at, Optional<String> actor, Ac
         Ids ids) {
     /** The id of the credential, session or link that has made a row of {@code change}; null if there is none. */
     public static final String SOURCE = "COALESCE(credential, substring(actor FROM '^link ([0-9a-f-]{36})$')::uuid)";
+    /** The detail of a row of {@code change}, with the present name of a share's recipient. */
+    static final String DETAIL = """
+            CASE WHEN action IN ('share', 'unshare') AND starts_with(detail, 'account ')
+                 THEN 'account ' || directory.present_name(NULL, substring(detail FROM ' (.*) [[]'), at)
+                      || substring(detail FROM ' [[].*') ELSE detail END""";
 
     /**
      * The ids by which a row can be undone. Not every caller that sees the row may know them.

@@ -24,7 +24,7 @@ public final class ReadSearch {
     /** Account, credential, link and file have an index. The other conditions filter the rows that a step examines. */
     private static final String SEARCH = """
             SELECT (SELECT name FROM directory.space WHERE space = found.space) AS space_name,
-                   COALESCE((SELECT name::text FROM directory.account WHERE account = found.account), actor) AS name, *
+                   directory.present_name(account, actor, at) AS name, *
               FROM (SELECT actor = COALESCE(?, actor) AND strpos(lower(path), lower(?)) > 0
                            AND (?::text IS NULL OR space = (SELECT space FROM directory.space WHERE name = ?))
                            AS is_match, *

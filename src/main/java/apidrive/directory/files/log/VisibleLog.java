@@ -58,16 +58,17 @@ public final class VisibleLog {
     private static final String SELECT = """
             WITH viewer (starts, limit_entry, limit_path, sees_shares, sees_actors) AS MATERIALIZED (
                 SELECT ?::jsonb, ?::bigint, ?::text, ?::boolean, ?::boolean)
-            SELECT position, at, CASE WHEN sees_actors THEN actor END AS actor, action, entry, is_folder, files,
+            SELECT position, at, CASE WHEN sees_actors THEN directory.present_name(account, actor, at) END AS actor,
+                   action, entry, is_folder, files,
                    CASE WHEN sees_path THEN path END AS path, CASE WHEN sees_old_path THEN old_path END AS old_path,
-                   CASE WHEN sees_actors OR NOT starts_with(actor, 'link ') THEN detail END AS detail,
+                   CASE WHEN sees_actors OR NOT starts_with(actor, 'link ') THEN %s END AS detail,
                    account, rewind, undone, %s AS source
               FROM directory.change, LATERAL (
                    SELECT sees_shares, sees_actors, %s AS sees_path, old_path IS NOT NULL AND %s AS sees_old_path
                      FROM viewer OFFSET 0) AS seen
              WHERE space = ? AND position > 0 AND (sees_path OR sees_old_path AND action = 'move')
                AND (action <> 'read' OR ?) AND (sees_shares OR action NOT IN ('share', 'unshare', 'read'))
-            """.formatted(LoggedChange.SOURCE, SEES.formatted("path", "folders || entry"),
+            """.formatted(LoggedChange.DETAIL, LoggedChange.SOURCE, SEES.formatted("path", "folders || entry"),
             SEES.formatted("old_path", "old_folders || CASE WHEN is_folder AND action = 'move' THEN entry END"));
 
     private final Found top;

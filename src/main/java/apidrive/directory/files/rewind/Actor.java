@@ -29,7 +29,8 @@ public record Actor(UUID id, Kind kind, Optional<String> name, Optional<UUID> ow
      */
     static final String HAS_ROW = """
             (actor_id IN (change.account, change.credential, change.rewind) OR change.actor = 'link ' || actor_id
-             OR change.account IS NULL AND change.credential IS NULL AND change.actor = person) IS TRUE""";
+             OR change.account IS NULL AND change.credential IS NULL AND change.actor = person
+                AND directory.present_name(NULL, person, change.at) = person) IS TRUE""";
     /** The columns that {@link #of} reads, for the columns {@code actor_id} and {@code logged_account} before it. */
     public static final String DESCRIBE = """
             LATERAL (SELECT known.*, account.name AS owner_name FROM (

@@ -47,7 +47,8 @@ public final class Trash {
 
     /** Has only what the caller may delete, and nothing that was deleted before it was shared with the caller. */
     private static final String ITEMS = """
-            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial, is_moved, group_id, deleted_by
+            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial, is_moved, group_id,
+                   directory.present_name(NULL, regexp_replace(deleted_by, ' [^ ]*( move)?$', ''), deleted_at)
               FROM directory.trash JOIN directory.entry USING (space, entry)
              WHERE space = ? AND ends_at > (SELECT directory.guarded(?))
                AND (? AND COALESCE(moved_at, deleted_at) > ?
@@ -307,8 +308,7 @@ public final class Trash {
         FilePath path = FilePath.parse(space, row.getString(2));
         return new Item(row.getLong(1), row.getBoolean(5) ? path.asFile() : path, Instants.instant(row, 3),
                 Instants.instant(row, 4), row.getBoolean(6), row.getBoolean(7), row.getObject(8, UUID.class),
-                Optional.ofNullable(row.getString(9)).filter(client -> VisibleLog.seesActors(caller, path))
-                        .map(TrashGroups::name));
+                Optional.ofNullable(row.getString(9)).filter(name -> VisibleLog.seesActors(caller, path)));
     }
 
     private Item item(String space, long number, Caller caller) {

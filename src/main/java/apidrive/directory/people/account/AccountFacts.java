@@ -40,9 +40,12 @@ public record AccountFacts(long used, Optional<Long> quota, Optional<Instant> si
                    WHERE group_id = me.account AND role = '%1$s' ORDER BY name) AS %1$ss""";
     private static final String FIND = """
             SELECT account, quota, directory.used_bytes(own.space, account),
-                   GREATEST((SELECT max(at) FROM directory.audit
-                              WHERE actor = me.name COLLATE "default" AND at >= me.created_at AND NOT is_group
-                                AND action IN ('sign-in', 'set-password') AND outcome = '%s'),
+                   GREATEST((SELECT max((SELECT max(at) FROM directory.audit
+                                          WHERE actor = known COLLATE "default" AND at >= me.created_at
+                                            AND COALESCE(account, me.account) = me.account AND NOT is_group
+                                            AND action IN ('sign-in', 'set-password') AND outcome = '%s'))
+                               FROM unnest(me.name || ARRAY(
+                                    SELECT name FROM directory.former_name WHERE account = me.account)) AS known),
                             (SELECT max(used_at) FROM directory.session WHERE account = me.account),
                             (SELECT max(used_at) FROM directory.credential WHERE account = me.account)),
                    %s, %s, is_paused, locked_at,

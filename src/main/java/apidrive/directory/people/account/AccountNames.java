@@ -1,5 +1,7 @@
 package apidrive.directory.people.account;
 
+import static apidrive.common.problem.Problem.MALFORMED;
+import static apidrive.common.problem.Problem.NAME_TAKEN;
 import static java.util.stream.Collectors.joining;
 
 import java.sql.Connection;
@@ -7,9 +9,12 @@ import java.sql.SQLException;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
+import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Sql;
 import apidrive.common.text.LowerCase;
+import apidrive.directory.base.identity.Account;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Subjects;
@@ -28,19 +33,43 @@ public final class AccountNames {
     private static final List<String> SPELLINGS = Splitter.on(',').splitToList("ss,ae,oe,o,l,d,d,th,i,"
             + "a,b,v,g,d,e,zh,z,i,k,l,m,n,o,p,r,s,t,u,f,kh,ts,ch,sh,shch,,y,,e,yu,ya,ye,i,g,dj,j,lj,nj,c,dz,"
             + "a,v,g,d,e,z,i,th,i,k,l,m,n,x,o,p,r,s,t,y,f,ch,ps,o");
+    /** The names in logs of actors that are no accounts. */
+    private static final Pattern OTHER_ACTORS = Pattern.compile(
+            "(link|server) .*|command line|first start|lifecycle rule|single sign-on|software upgrade|sync app");
     private static final String IS_TAKEN = "SELECT FROM directory.space WHERE name = ?";
+    private static final String IS_ADDRESS = "SELECT FROM directory.account WHERE email = ?";
+    private static final String IS_FORMER = "SELECT FROM directory.former_name WHERE name = ?";
 
     private AccountNames() {
     }
 
     /** Whether no account may have this name. */
     public static boolean isReserved(String name) {
-        return FilePath.isPublic(name) || List.of(Subjects.EVERYBODY, HifadhiSpace.NAME, OF_SETTINGS).contains(name);
+        return FilePath.isPublic(name) || List.of(Subjects.EVERYBODY, HifadhiSpace.NAME, OF_SETTINGS).contains(name)
+                || OTHER_ACTORS.matcher(name).matches();
     }
 
     /** Whether a name is neither reserved nor in use. */
     public static boolean isFree(Connection connection, String name) throws SQLException {
         return !isReserved(name) && !Sql.exists(connection, IS_TAKEN, name);
+    }
+
+    /** Returns a name in lower case, as it is stored. Throws MALFORMED. */
+    static String require(String text) {
+        return Account.parseName(text).orElseThrow(() -> MALFORMED.because("a name has 1 to 64 letters (a-z), digits, "
+                + "dots, hyphens, underscores, spaces or @, and begins with a letter or digit"));
+    }
+
+    /** Throws NAME_TAKEN unless a name is free, and is no other e-mail address than {@code ownAddress}. */
+    static void requireFree(Connection connection, String name, Optional<String> ownAddress) throws SQLException {
+        if (!isFree(connection, name)
+                || !ownAddress.equals(Optional.of(name)) && Sql.exists(connection, IS_ADDRESS, name)) {
+            throw taken(name);
+        }
+    }
+
+    static ProblemException taken(String name) {
+        return NAME_TAKEN.because("the name '" + name + "' is in use");
     }
 
     /** Returns {@code koln} for "Köln"; empty without a digit or a Latin, Greek or Cyrillic letter. */
@@ -56,9 +85,14 @@ public final class AccountNames {
         return index < 0 ? Character.toString(letter) : SPELLINGS.get(index);
     }
 
-    /** Whether a name is free, and was not deleted in the last 30 days. */
+    /** Whether a name is free, and was not {@linkplain #wasInUse in use lately}. */
     public static boolean mayRegister(Connection connection, String name) throws SQLException {
         // In this order, so that a deletion between the two queries is seen.
-        return isFree(connection, name) && !Audit.wasDeletedLately(connection, name);
+        return isFree(connection, name) && !wasInUse(connection, name);
+    }
+
+    /** Whether an account had this name before it was renamed, or until it was deleted in the last 30 days. */
+    static boolean wasInUse(Connection connection, String name) throws SQLException {
+        return Sql.exists(connection, IS_FORMER, name) || Audit.wasDeletedLately(connection, name);
     }
 }

@@ -32,6 +32,7 @@ import apidrive.directory.features.share.Shares;
 import apidrive.directory.files.space.Spaces;
 import apidrive.directory.people.credential.Credential;
 import apidrive.directory.people.credential.Sessions;
+import com.google.common.base.CharMatcher;
 
 /** Accounts, groups and their members. Each change is one transaction with its row in the audit log. Thread-safe. */
 public final class Accounts {
@@ -52,6 +53,7 @@ public final class Accounts {
     private static final String BY_ID = SELECT + "WHERE account = ?";
     private static final String BY_EMAIL = SELECT + "WHERE email = ?";
     private static final String BY_RESET_EMAIL = BY_EMAIL + " AND email IS DISTINCT FROM provider_email";
+    private static final String IS_OTHER_NAME = "SELECT FROM directory.account WHERE name = ? AND account <> ?";
     private static final String COUNT = "SELECT count(*) FROM directory.account";
     private static final String LOCK = BY_NAME + " FOR NO KEY UPDATE";
     private static final String INSERT = """
@@ -130,20 +132,18 @@ public final class Accounts {
 
     /** Creates an account or group in the caller's transaction. Throws MALFORMED and NAME_TAKEN. */
     public static Account create(Connection connection, Draft draft, Audit.Actor actor) throws SQLException {
-        String name = Account.parseName(draft.name()).orElseThrow(() -> MALFORMED.because(
-                "a name has 1 to 64 letters (a-z), digits, dots, hyphens or underscores, and begins with a letter or "
-                        + "digit"));
+        String name = AccountNames.require(draft.name());
         if (draft.isGroup() && draft.isAdministrator()) {
             throw MALFORMED.because("a group cannot be an administrator");
         }
         if (draft.isAdministrator()) {
             RecentSignIn.require(connection, actor);
         }
-        Optional<UUID> id = AccountNames.isReserved(name) ? Optional.empty()
-                : Sql.first(connection, INSERT, Sql::uuid, name,
-                        Account.label(draft.displayName().filter(text -> !text.isBlank()).orElse(name)),
-                        draft.isGroup(), draft.isAdministrator());
-        Spaces.create(connection, name, id.orElseThrow(() -> NAME_TAKEN.because("the name '" + name + "' is in use")));
+        AccountNames.requireFree(connection, name, Optional.empty());
+        Optional<UUID> id = Sql.first(connection, INSERT, Sql::uuid, name,
+                Account.label(draft.displayName().filter(text -> !text.isBlank()).orElse(name)), draft.isGroup(),
+                draft.isAdministrator());
+        Spaces.create(connection, name, id.orElseThrow(() -> AccountNames.taken(name)));
         storeEmail(connection, id.get(), draft.email(), actor);
         if (!draft.isGroup()) {
             Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, id.get()), actor);
@@ -158,7 +158,7 @@ public final class Accounts {
 
     /**
      * Returns a name that a new account or group can get, derived from a text in any script. It has a number at its
-     * end if the plain one is in use, or was in the last 30 days. "财务部" gives a name such as {@code id-150d75d}.
+     * end if the plain one is in use, or was lately. "财务部" gives {@code id-} and a hash.
      */
     public static String freeName(Connection connection, String text) throws SQLException {
         String wanted = AccountNames.derive(text).orElseGet(() -> "id-" + Integer.toHexString(text.hashCode()));
@@ -179,8 +179,11 @@ public final class Accounts {
         if (Sql.first(connection, COUNT, row -> row.getLong(1)).orElseThrow() >= MAX_BY_REGISTRATION) {
             throw FORBIDDEN.because("this drive has too many accounts; ask an administrator for an invitation");
         }
+        if (CharMatcher.anyOf("@ ").matchesAnyOf(draft.name().strip())) {  // it could pass for another's address
+            throw MALFORMED.because("only an administrator can give a name with a space or @");
+        }
         Account account = create(connection, draft, new Audit.Actor(Subjects.EVERYBODY, client));
-        if (Audit.wasDeletedLately(connection, account.name())) {  // others may still send files to its paths
+        if (AccountNames.wasInUse(connection, account.name())) {  // others may still send files to its paths
             throw NAME_TAKEN.because("the name '" + account.name() + "' was in use lately; choose another");
         }
         return account;
@@ -202,6 +205,14 @@ public final class Accounts {
      */
     public void update(String name, AccountUpdate update, Audit.Actor actor) {
         database.run(connection -> update.applyTo(connection, lock(connection, name), actor));
+    }
+
+    /**
+     * Gives an account or group, and its space, another name; the same name changes nothing. Throws NOT_FOUND,
+     * MALFORMED, NAME_TAKEN, FORBIDDEN for an account of the drive itself, and KEY_CONFLICT if the space is encrypted.
+     */
+    public void rename(String name, String newName, Audit.Actor actor) {
+        database.run(connection -> AccountRename.apply(connection, lockWithSpace(connection, name), newName, actor));
     }
 
     /** Appoints or demotes an administrator in the caller's transaction. */
@@ -272,7 +283,7 @@ public final class Accounts {
         Sql.run(connection, DELETE, account.id());
     }
 
-    /** Whether a name is neither reserved nor in use, and was not deleted in the last 30 days. */
+    /** Whether a name is neither reserved nor in use, and was not in use lately. */
     public boolean mayRegister(String name) {
         return database.autocommit(connection -> AccountNames.mayRegister(connection, name));
     }
@@ -296,7 +307,7 @@ public final class Accounts {
     private static void storeEmail(Connection connection, UUID account, Optional<String> typed, Audit.Actor actor)
             throws SQLException {
         String email = typed.map(Account::requireEmail).orElse(null);
-        if (Sql.exists(connection, BY_EMAIL, email)) {
+        if (Sql.exists(connection, BY_EMAIL, email) || Sql.exists(connection, IS_OTHER_NAME, email, account)) {
             throw NAME_TAKEN.because("another account has this e-mail address");
         }
         Sql.run(connection, SET_EMAIL, email, account);

@@ -11,7 +11,7 @@ import apidrive.directory.files.rows.LockedVersions;
 import apidrive.directory.files.space.Spaces;
 import apidrive.directory.protocols.multipart.MultipartRows;
 
-/** Deletes the space of an account or group that goes away, with its unfinished uploads and its stores. */
+/** Deletes the space of an account or group that goes away, with its uploads, stores and limited credentials. */
 public final class SpaceDeletion {
     /** The condition on the places is always true, and selects the index {@code place_by_end}. */
     private static final String DELETE = """
@@ -21,6 +21,7 @@ public final class SpaceDeletion {
                  steps AS (DELETE FROM directory.rewind_step WHERE space = (SELECT space FROM deleted)),
                  places AS (DELETE FROM directory.place WHERE space = (SELECT space FROM deleted) AND since < until)
             DELETE FROM directory.entry WHERE space = (SELECT space FROM deleted) AND parent IS NULL""";
+    private static final String DELETE_CREDENTIALS = "DELETE FROM directory.credential WHERE folder_space = ?";
 
     private SpaceDeletion() {
     }
@@ -37,6 +38,7 @@ public final class SpaceDeletion {
         }
         MultipartRows.deleteAll(connection, name);
         Stores.removeAll(connection, name);
+        Sql.run(connection, DELETE_CREDENTIALS, name);
         Sql.run(connection, DELETE, name);
     }
 }

@@ -64,9 +64,9 @@ public final class AccessKeys {
                 .flatMap(uuid -> database.first(FIND, this::key, uuid)).flatMap(found -> found);
     }
 
-    /** Whether the key of this client has been revoked or has expired, or its account is disabled. */
-    public boolean hasEnded(Identity identity) {
-        return new Credentials(database).find(identity.token().orElseThrow()).isEmpty();
+    /** Returns this client as it is now; empty if its key is revoked or has expired, or its account is disabled. */
+    public Optional<Identity> refresh(Identity identity) {
+        return new Credentials(database).find(identity.token().orElseThrow()).map(Credential::identity);
     }
 
     /** Records that the key of this client signed a request. */

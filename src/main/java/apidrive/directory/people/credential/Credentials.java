@@ -20,6 +20,7 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.base.identity.AccessCheck;
 import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.identity.FormerNames;
 import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.identity.RecentSignIn;
 import apidrive.directory.base.origin.OriginKind;
@@ -45,10 +46,10 @@ public final class Credentials {
                    (SELECT COALESCE(maker.name, 'a former administrator')
                       FROM directory.origin LEFT JOIN directory.account AS maker USING (account)
                      WHERE credential.account IS NULL AND token = id AND origin.account IS NOT NULL) AS maker,
-                   is_device, %s
+                   is_device, %s, %s
               FROM directory.credential LEFT JOIN directory.account USING (account)
              WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND %s
-            """.formatted(LastUse.COLUMN, AccessCheck.IS_IN_FORCE);
+            """.formatted(LastUse.COLUMN, FormerNames.COLUMN, AccessCheck.IS_IN_FORCE);
     static final String BY_ID = SELECT + "AND id = ?";
     private static final String OF_ACCOUNT = SELECT + "AND account = ? AND kind <> 'link' ORDER BY 6, id";
     private static final String OF_NODE = SELECT + "AND account IS NULL ORDER BY 6, id";
@@ -198,7 +199,7 @@ public final class Credentials {
         String holder = row.getString("holder");
         Identity identity = new Identity(holder == null ? actorName(row) : holder,
                 Optional.ofNullable(row.getObject("account", UUID.class)), row.getBoolean("acts_as_administrator"),
-                Optional.empty(), Optional.of(id), CredentialLimits.read(row));
+                Optional.empty(), Optional.of(id), CredentialLimits.read(row), FormerNames.read(row));
         return new Credential(id, Credential.Kind.parse(row.getString("kind")).orElseThrow(), row.getString("name"),
                 row.getBoolean("is_device"), identity, Instants.instant(row, "created_at"),
                 Instants.nullable(row, "used_at"), Instants.nullable(row, "ends_at"));

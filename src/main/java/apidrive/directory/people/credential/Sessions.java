@@ -56,7 +56,8 @@ public final class Sessions {
              WHERE used IS NULL OR EXISTS (SELECT FROM directory.credential WHERE id = used)""";
     /** A provider of OpenID Connect asks for the second factor itself. */
     private static final String SELECT = """
-            SELECT id, session.name, account, is_administrator IS NOT FALSE AS acts_as_administrator, hash, kind,
+            SELECT id, COALESCE(account.name, session.name COLLATE "C") AS name, account,
+                   is_administrator IS NOT FALSE AS acts_as_administrator, hash, kind,
                    host(client) AS address, user_agent, session.created_at, used_at,
                    account IS NOT NULL AND session.provider IS DISTINCT FROM 'oidc' AND %s AS needs_second_factor,
                    %s

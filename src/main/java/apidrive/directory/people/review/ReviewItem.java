@@ -28,7 +28,8 @@ public record ReviewItem(long number, OriginKind kind, UUID target, Optional<Str
      * people see only the grants of their own account, and of the spaces in which they may share.
      */
     static final String SELECT = """
-            SELECT number, origin.kind, target, space.name AS space_name, actor, credential_kind, credential_name,
+            SELECT number, origin.kind, target, space.name AS space_name, credential_kind, credential_name,
+                   directory.present_name(origin.account, actor, origin.created_at) AS actor,
                    host(client) AS address, origin.created_at,
                    COALESCE(store.name, application.name, token.name, provider.name,
                             person.name COLLATE "default", left(bucket.key, -1) COLLATE "default") AS name,

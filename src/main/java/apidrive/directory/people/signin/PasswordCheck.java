@@ -40,7 +40,7 @@ record PasswordCheck(Database database, PasswordThrottle throttle, PasswordSourc
     Optional<Verified> verify(String typedName, String password, String client, Predicate<Account> hasSignedIn,
             Admission request) {
         Accounts accounts = new Accounts(database);
-        Optional<Account> account = accounts.findByEmail(typedName).or(() -> accounts.findByName(typedName));
+        Optional<Account> account = accounts.findByName(typedName).or(() -> accounts.findByEmail(typedName));
         String name = account.map(Account::name).orElse(LowerCase.of(typedName.strip()));
         String target = (account.filter(hasSignedIn).isPresent() ? "browsers of " : "account ") + name;
         return throttle.attempt(target, password, client, request, () -> {
