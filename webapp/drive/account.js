@@ -92,7 +92,7 @@ export function titleOf(item) {
   if (item.Path === '' && item.Space === PUBLIC) {
     return 'Public files';
   }
-  return (item.Path === '' && account.spaces.find(({ Name }) => Name === item.Space)?.DisplayName) || nameOf(item);
+  return nameOf(item);
 }
 
 /** The folders above an item that the account may open, from the top down. */

@@ -1,5 +1,6 @@
 // The dialog that says who did what with a file or in a folder, and when.
 
+import { displayName, sharedWith } from '../shared/display-names.js';
 import { isFolder, nameOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { exactTime, plural, sentence } from '../shared/format.js';
@@ -36,8 +37,8 @@ const DEEDS = new Map(Object.entries({
   purge: (it) => `deleted ${it} from the trash`,
   prune: (it) => `deleted an earlier version of ${it}`,
   rewind: rewound,
-  share: (it, { Detail }) => `shared ${it} ${recipientOf(Detail)}`,
-  unshare: (it, { Detail }) => `stopped sharing ${it} ${recipientOf(Detail)}`,
+  share: (it, { Detail }) => `shared ${it} ${sharedWith(Detail)}`,
+  unshare: (it, { Detail }) => `stopped sharing ${it} ${sharedWith(Detail)}`,
   read: (it) => `opened ${it} as an administrator`,
   touch: (it) => `changed the date or permissions of ${it}`,
   annotate: (it) => `changed the properties of ${it}`,
@@ -132,7 +133,7 @@ function actorOf({ Actor, Detail }) {
   if (Actor.startsWith('link ')) {
     return Detail ? `“${Detail}”, with a link,` : 'Someone with a link'; // the detail is the name that was given
   }
-  return Actor;
+  return displayName(Actor);
 }
 
 function rewound(it, { Detail, IsUndo, Undone }) {
@@ -150,10 +151,4 @@ function moved(it, { from, to }) {
   }
   return `moved ${quoted(from)} from ${quoted(parentOf(from))} to ${quoted(parentOf(to))}`
     + (nameOf(from) === nameOf(to) ? '' : ` as ${quoted(to)}`);
-}
-
-/** The detail of a share begins with its kind and its recipient. */
-function recipientOf(detail) {
-  const [kind, name] = detail.split(' ');
-  return { link: 'by a link', everybody: 'with everyone', bucket: 'as an S3 bucket' }[kind] ?? `with ${name}`;
 }

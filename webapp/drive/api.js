@@ -1,6 +1,7 @@
 // Requests for files and folders. An item is an entry of a listing with its Space and Path, and a `key` that is
 // unique in its view. An item with `at` stands for the file or folder as it was at that time.
 
+import { learnNames } from '../shared/display-names.js';
 import { isFolder, nameOf, urlOf } from '../shared/shares.js';
 import { withoutFinderFiles } from '../shared/finder.js';
 import { drive, encodePath, send } from '../shared/http.js';
@@ -52,7 +53,10 @@ export function rememberId(item) {
  * @param {Place} item
  * @param {Query} query
  */
-const request = async (method, item, query) => send(method, fileUrl(await stored(item), query));
+const request = async (method, item, query) => {
+  await learnNames([item.Space]);
+  return send(method, fileUrl(await stored(item), query));
+};
 
 /**
  * Whether the server can copy and move between two places. It cannot encrypt or decrypt, and a mount stays in its

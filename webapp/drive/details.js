@@ -1,5 +1,7 @@
 // The panel beside the list: who can open a file or folder, its versions and its checksums.
 
+import { displayName } from '../shared/display-names.js';
+import { typeName } from '../shared/preview/kinds.js';
 import { badgeOf, isActive, isFolder, noteOf, subjectOf, termsOf } from '../shared/shares.js';
 import { copyWithFeedback } from '../shared/copy.js';
 import { el } from '../shared/dom.js';
@@ -106,7 +108,7 @@ function ownerOf(item, isShared) {
   if (item.Space === PUBLIC) {
     return 'Everyone';
   }
-  return isOwn(item) ? `The members of ${item.Space}` : `The owner, ${item.Space}`;
+  return isOwn(item) ? `The members of ${displayName(item.Space)}` : `The owner, ${displayName(item.Space)}`;
 }
 
 function versionList(file, all) {
@@ -130,7 +132,7 @@ function versionList(file, all) {
       .map((entry, index) =>
         line(timeOf(entry.StoredAt),
           [
-            entry.ModifiedBy,
+            displayName(entry.ModifiedBy),
             entry.SentBy && `sent by “${entry.SentBy}”`,
             bytes(entry.Size),
             index === 0 && 'current',
@@ -142,9 +144,8 @@ function versionList(file, all) {
 }
 
 function about(item) {
-  const type = item.MediaType === 'application/octet-stream' ? 'File' : item.MediaType;
   const facts = {
-    Type: isFolder(item) ? 'Folder' : type,
+    Type: isFolder(item) ? 'Folder' : typeName(item),
     Size: item.Size >= 0 && sizeOf(item),
     Contains: item.Files >= 0 && plural(item.Files, 'file'),
     Changed: timeOf(item.ModifiedAt),

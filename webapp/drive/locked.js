@@ -1,5 +1,6 @@
 // What stands in place of the files while an encrypted space is not open, and the buttons for encryption.
 
+import { displayName } from '../shared/display-names.js';
 import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
 import { button, confirmAction } from '../shared/forms.js';
@@ -38,8 +39,8 @@ const STATES = {
     await withFingerprint(step('Check again', () => {})),
   ],
   offered: async (space) => [
-    `${offerOf(space).sender} gave you the key`,
-    `Check ${offerOf(space).sender}’s fingerprint before you use the key. Your own fingerprint is:`,
+    `${displayName(offerOf(space).sender)} gave you the key`,
+    `Check ${displayName(offerOf(space).sender)}’s fingerprint before you use the key. Your own fingerprint is:`,
     await withFingerprint(step('Compare fingerprint', () => askToAccept(space))),
   ],
   keyChanged: (space) => [

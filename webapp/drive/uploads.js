@@ -1,6 +1,7 @@
 // The queue of uploads. An item is {file, space, path, tag, size, sent, state, waiting, note, failure}; its state is
 // queued, busy, done or failed.
 
+import { displayName } from '../shared/display-names.js';
 import { urlOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { UNREADABLE, droppedTree, fileInput, onDrop } from '../shared/transfer/drop.js';
@@ -211,7 +212,7 @@ function noteOf(item, { other, path }) {
   if (path === item.path) {
     return item.warning;
   }
-  const person = other?.ModifiedBy === account.name ? 'you' : other?.ModifiedBy ?? 'another person';
+  const person = other?.ModifiedBy === account.name ? 'you' : displayName(other?.ModifiedBy) ?? 'another person';
   let reason = `There is a different file from ${person}`;
   if (item.tag) {
     reason = other?.ETag === item.tag ? 'You may not replace it' : `${person} changed it too`;

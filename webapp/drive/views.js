@@ -3,6 +3,7 @@
 // `isOrdered`, its items cannot be sorted in another way. If it has `isStale`, that resolves with true once it has
 // changed on the server. A view of an earlier time has the folder `past` instead of `folder`.
 
+import { displayName } from '../shared/display-names.js';
 import { isActive, isBucket, noteOf, subjectOf } from '../shared/shares.js';
 import { plural } from '../shared/format.js';
 import { takeOverButton } from '../shared/hand-over.js';
@@ -27,7 +28,9 @@ const WAS_IN = {
     [
       item.IsMoved && 'Moved',
       item.IsPartial && 'Incomplete',
-      isReceived(item) ? [item.Space, ...parentOf(item).Path.split('/').slice(0, -1)].join(' › ') : locationOf(item),
+      isReceived(item)
+        ? [displayName(item.Space), ...parentOf(item).Path.split('/').slice(0, -1)].join(' › ')
+        : locationOf(item),
       deleterOf(item),
     ]
       .filter(Boolean).join(' · '),
@@ -60,7 +63,8 @@ const VIEWS = new Map(Object.entries({ files, past, search, recent, favourites, 
 /** The items of a group have one deleter. */
 function deleterOf(item) {
   const { DeletedBy } = item.members?.[0] ?? item;
-  return DeletedBy && DeletedBy !== account.name && `by ${DeletedBy.startsWith('link ') ? 'a link' : DeletedBy}`;
+  return DeletedBy && DeletedBy !== account.name
+    && `by ${DeletedBy.startsWith('link ') ? 'a link' : displayName(DeletedBy)}`;
 }
 
 const sharesOf = (item) => account.shares.filter((share) => isSame(share, item));

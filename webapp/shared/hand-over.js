@@ -1,5 +1,6 @@
 // Gives links a new owner, so that they work at the same address when the old one may no longer share.
 
+import { displayName, placeOf } from './display-names.js';
 import { el } from './dom.js';
 import { button, form, openDialog, submit } from './forms.js';
 import { drive, send } from './http.js';
@@ -18,7 +19,7 @@ export function linkList(legend, links, isTicked = ({ IsLowRisk }) => IsLowRisk)
     links.map((link) => ({
       id: link.Id,
       isTicked: isTicked(link),
-      label: link.Path === '' ? `All files of ${link.Space}` : `${link.Space}/${link.Path}`,
+      label: link.Path === '' ? `All files of ${displayName(link.Space)}` : placeOf(link),
       hints: [`${grantOf(link)} · by ${link.CreatedBy}`],
     })));
   element.firstChild.after(
@@ -37,7 +38,7 @@ export function linkList(legend, links, isTicked = ({ IsLowRisk }) => IsLowRisk)
  */
 export async function confirmHandOver({ title, text, label, kind, links, to, isTicked }, act) {
   const dialog = openDialog(title);
-  const list = linkList(to ? `Links that ${to} takes over` : 'Links that you take over', links, isTicked);
+  const list = linkList(to ? `Links that ${displayName(to)} takes over` : 'Links that you take over', links, isTicked);
   let isDone = false;
   dialog.show(
     form([el('p', {}, text), list.element], [button('Cancel', dialog.close), submit(label, kind)], async () => {

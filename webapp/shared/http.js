@@ -9,6 +9,7 @@ const OBJECT_LOCKED = 'urn:apidrive:problem:object-locked';
 const SECOND_FACTOR = 'urn:apidrive:problem:second-factor';
 const SIGN_IN_AGAIN = 'urn:apidrive:problem:sign-in-again';
 let csrf = SIGNED_OUT;
+let prepare = null;
 
 /** @typedef {'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'} Method */
 
@@ -86,7 +87,17 @@ export async function send(method, url, body) {
     return exchange(method, url, body);
   });
   const text = await answer.text();
-  return text ? JSON.parse(text) : null;
+  const parsed = text ? JSON.parse(text) : null;
+  await prepare?.(parsed);
+  return parsed;
+}
+
+/**
+ * Makes `send` wait for this function before it returns an answer.
+ * @param {(answer: any) => Promise<void>} listener
+ */
+export function onAnswer(listener) {
+  prepare = listener;
 }
 
 /**

@@ -1,6 +1,7 @@
 // The dialogs that show what a device, key or link has read. A page that uses them links page.css and parts.css.
 
 import { readerName } from './devices.js';
+import { placeOf } from './display-names.js';
 import { el } from './dom.js';
 import { dayAndTime, sentence } from './format.js';
 import { button, doneButton, iconButton, openDialog } from './forms.js';
@@ -44,7 +45,7 @@ async function openList(title, about, fill) {
 }
 
 function readRow({ At, Space, Path, Client }) {
-  const names = `${Space ?? '(deleted space)'}/${Path}`.split('/');
+  const names = placeOf({ Space, Path }).split('/');
   return row({
     tile: fileTile(Path),
     name: el('bdi', {}, names.pop()),

@@ -1,5 +1,6 @@
 // Describes the entries of the review.
 
+import { displayName } from './display-names.js';
 import { dayAndTime, plural } from './format.js';
 import { grantOf } from './shares.js';
 
@@ -25,7 +26,7 @@ const CREDENTIALS = {
 /** Names a credential, for example "App password “laptop”". */
 export const credentialTitle = (kind, name) => UNNAMED[kind] ?? `${CREDENTIALS[kind] ?? 'Credential'} “${name}”`;
 
-const place = (space, path) => (path ? `${space}/${path}` : `all files of ${space}`);
+const place = (space, path) => (path ? `${displayName(space)}/${path}` : `all files of ${displayName(space)}`);
 
 /** For each kind: its title, its details, and what removing it does. */
 const KINDS = {
@@ -36,34 +37,34 @@ const KINDS = {
   ],
   credential: ({ Name, Details }) => [
     credentialTitle(Details.Kind, Name),
-    `For ${Details.Account ?? 'the drive'}`,
+    `For ${displayName(Details.Account) ?? 'the drive'}`,
     'ends it for good',
   ],
   account: ({ Name, Details }, since) => [
-    `Account ${Name}`,
+    `Account ${displayName(Name)}`,
     new Date(Details.AccountCreatedAt) < since
       ? 'An older account that was reset or enabled'
       : `Created ${dayAndTime(Details.AccountCreatedAt)}`,
     'locks the account, which ends its password, devices and keys',
   ],
   administrator: ({ Name }) => [
-    `Administrator ${Name}`,
+    `Administrator ${displayName(Name)}`,
     'Can open all files, and manage people',
     'makes it an ordinary account',
   ],
   member: ({ Name, Space, Details }) => [
-    `${Name} as ${Details.Role} of ${Space}`,
+    `${displayName(Name)} as ${Details.Role} of ${displayName(Space)}`,
     null,
-    `takes ${Name} out of the group`,
+    `takes ${displayName(Name)} out of the group`,
   ],
   email: ({ Name, Details }) => [
     `E-mail address ${Details.Email}`,
-    `Can reset the password of ${Name}`,
+    `Can reset the password of ${displayName(Name)}`,
     'leaves the account without an address',
   ],
-  'second-factor': ({ Name }) => [`Second factor of ${Name}`, null, 'lets the password alone sign in'],
+  'second-factor': ({ Name }) => [`Second factor of ${displayName(Name)}`, null, 'lets the password alone sign in'],
   'encryption-key': ({ Name }) => [
-    `Encryption password of ${Name}`,
+    `Encryption password of ${displayName(Name)}`,
     null,
     'deletes its key, so that each encrypted group must give access again',
   ],
@@ -73,12 +74,12 @@ const KINDS = {
     'turns it off for all people until its settings are saved again',
   ],
   store: ({ Name, Space, Details }) => [
-    `Storage “${Name}” for ${Space ?? 'all accounts'}`,
+    `Storage “${Name}” for ${displayName(Space) ?? 'all accounts'}`,
     [Details.Url, Details.Bucket, Details.AllowsSignIn && 'Also signs in'].filter(Boolean).join(' · '),
     'first moves its files to other storage',
   ],
   'storage-policy': ({ Space, Details }) => [
-    `Where the files of ${Space} are stored`,
+    `Where the files of ${displayName(Space)} are stored`,
     PLACES[Details.Location],
     'moves the files to the servers',
   ],
@@ -92,9 +93,13 @@ const KINDS = {
     Details.RedirectUris.join(' · '),
     'ends the access that people have given it',
   ],
-  lifecycle: ({ Name, Space }) => [`Lifecycle rules of ${Space}/${Name}`, 'Can delete files', 'deletes the rules'],
+  lifecycle: ({ Name, Space }) => [
+    `Lifecycle rules of ${displayName(Space)}/${Name}`,
+    'Can delete files',
+    'deletes the rules',
+  ],
   'object-lock': ({ Name, Space, Details: { Mode, Days } }) => [
-    `Default retention of ${Space}/${Name}`,
+    `Default retention of ${displayName(Space)}/${Name}`,
     Mode && `Locks new files for ${plural(Days, 'day')} (${Mode.toLowerCase()} mode)`,
     'leaves new files unlocked',
   ],
@@ -107,7 +112,7 @@ const KINDS = {
 
 /** The account and credential that made an entry, for example "ada · App password “laptop”". */
 export const makerOf = ({ CreatedBy, CredentialKind, CredentialName }) =>
-  `${CreatedBy} · ${credentialTitle(CredentialKind, CredentialName)}`;
+  `${displayName(CreatedBy)} · ${credentialTitle(CredentialKind, CredentialName)}`;
 
 /** Returns an entry as an item of a `tickList`, with its `id`. `since` is the Date at which the review begins. */
 export function describe(entry, since) {

@@ -1,5 +1,6 @@
 // The review: lists what an account or credential has made since a date, and removes what is ticked.
 
+import { learnNames } from './display-names.js';
 import { el } from './dom.js';
 import { count, plural, sentence } from './format.js';
 import { confirmAction, field, form, select, submit } from './forms.js';
@@ -35,6 +36,7 @@ export async function reviewPanel(subject, lockedAt) {
   async function load() {
     const from = start();
     const found = await allEntries('review', { ...subject, since: from.toISOString() });
+    await learnNames(found.flatMap(({ Name, CreatedBy }) => [Name, CreatedBy]));
     if (from.getTime() === start().getTime()) { // otherwise a later call is under way
       // Many shares must not hide the rest.
       entries = found.sort((one, other) => Number(isShare(one)) - Number(isShare(other)));

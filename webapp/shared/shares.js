@@ -1,6 +1,7 @@
 // Formats the shares that the API lists as texts and rows.
 
 import { copyWithFeedback } from './copy.js';
+import { displayName } from './display-names.js';
 import { el } from './dom.js';
 import { confirmAction, button, iconButton } from './forms.js';
 import { drive, encodePath, send } from './http.js';
@@ -17,13 +18,13 @@ const PROBLEMS = {
   ended: ['Ended', ({ EndsAt }) => `ended on ${exactTime(EndsAt)}`],
   'used-up': ['Ended', ({ MaxDownloads }) => `has reached its limit of ${plural(MaxDownloads, 'download')}`],
   'in-trash': ['Not working', () => 'in the trash'],
-  disabled: ['Not working', ({ With }) => `the account of ${With} is disabled`],
+  disabled: ['Not working', ({ WithDisplayName }) => `the account of ${WithDisplayName} is disabled`],
 };
 const list = new Intl.ListFormat('en-GB');
 
 export const isFolder = ({ Path }) => Path === '' || Path.endsWith('/');
 
-export const nameOf = ({ Space, Path }) => Path.replace(/\/$/, '').split('/').at(-1) || Space;
+export const nameOf = ({ Space, Path }) => Path.replace(/\/$/, '').split('/').at(-1) || displayName(Space);
 
 export const tileOf = (share) => (isFolder(share) ? folderTile() : fileTile(share.Path));
 
@@ -78,7 +79,8 @@ export function actionsOf(share, onDeleted) {
   const [label, text] = {
     link: ['Delete link', `This link to “${name}” stops working. You cannot undo this.`],
     bucket: ['Close bucket', `“${name}” loses its S3 policy and all its ACLs. You cannot undo this.`],
-  }[share.Kind] ?? ['Stop sharing', `“${name}” will no longer be shared with ${share.With ?? 'everyone'}.`];
+  }[share.Kind]
+    ?? ['Stop sharing', `“${name}” will no longer be shared with ${share.With ? subjectOf(share) : 'everyone'}.`];
   const remove = () => send('DELETE', drive(`shares/${share.Id}`)).then(onDeleted);
   return [
     share.Url && isActive(share)

@@ -2,11 +2,12 @@
 
 import { el } from '../shared/dom.js';
 import { count } from '../shared/format.js';
+import { typeName } from '../shared/preview/kinds.js';
 
 /** The children of a dl. */
-export function details({ type, size, id, sha256, sha512 }) {
+export function details({ name, type, size, id, sha256, sha512 }) {
   return [
-    ['Type', type],
+    ['Type', typeName({ Name: name ?? '', MediaType: type })],
     ['Size', size === null ? null : `${count(size)} bytes`],
     ['ID', id],
     ['SHA-256', sha256],

@@ -1,5 +1,6 @@
 // The buckets of other people and groups to which the account's access keys write.
 
+import { displayName } from '../../shared/display-names.js';
 import { el } from '../../shared/dom.js';
 import { button, confirmAction, field, form, openDialog, submit, VERBATIM } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
@@ -18,7 +19,7 @@ export async function acceptedBuckets(reload) {
       button('Accept a bucket', () => accept(reload))),
     el('ul', { class: 'rows' },
       buckets.map(({ Name, Owner }) =>
-        row({ tile: iconTile('bucket'), name: Name, about: `Belongs to ${Owner}` },
+        row({ tile: iconTile('bucket'), name: Name, about: `Belongs to ${displayName(Owner)}` },
           button('Remove', () => remove(Name, reload), '', Name))
       )));
 }

@@ -58,8 +58,11 @@ async function showGroup(group, session, reload) {
       row({
         tile: faceTile(member.DisplayName),
         name: member.DisplayName,
-        about: [member.Name === session.Account ? 'You' : member.Name, member.IsDisabled && 'disabled']
-          .filter(Boolean).join(' · '),
+        about: [
+          member.Name === session.Account && 'You',
+          members.some((other) => other !== member && other.DisplayName === member.DisplayName) && member.Name,
+          member.IsDisabled && 'disabled',
+        ].filter(Boolean).join(' · '),
       }, ...isManaged
         ? controls(group, member, session, reload)
         : [el('span', { class: 'badge' }, ROLES[member.Role][0])])

@@ -1,5 +1,6 @@
 // The limit of an app password, token or access key: its fields in the form, and its words in the list.
 
+import { displayName } from '../../shared/display-names.js';
 import { el } from '../../shared/dom.js';
 import { field, option, select, VERBATIM } from '../../shared/forms.js';
 import { drive, encodePath, send } from '../../shared/http.js';
@@ -15,7 +16,7 @@ export async function limitFields(account, isForS3) {
   const [{ Spaces: all }, { Spaces: encrypted }] = await Promise.all(
     ['account', 'encryption'].map((route) => send('GET', drive(route))),
   );
-  const bucketsOf = (name) => (name === account ? 'One of my buckets' : `The buckets of ${name}`);
+  const bucketsOf = (name) => (name === account ? 'One of my buckets' : `The buckets of ${displayName(name)}`);
   const where = select('Where', 'space', [
     ['', isForS3 ? 'All my buckets' : 'All files that I can open'],
     ...all.map(({ Name }) => [Name, isForS3 ? bucketsOf(Name) : `Only in ${titleOf(Name, account)}`]),
@@ -86,4 +87,4 @@ export function suggester(list) {
 }
 
 export const pathOf = (typed) => typed.replace(/^\/+/, '');
-export const titleOf = (space, account) => (space === account ? 'My files' : space);
+export const titleOf = (space, account) => (space === account ? 'My files' : displayName(space));

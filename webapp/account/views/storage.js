@@ -1,5 +1,6 @@
 // How full the spaces of the account are, where their files are stored, and its unfinished uploads.
 
+import { displayName } from '../../shared/display-names.js';
 import { el } from '../../shared/dom.js';
 import { bytes, date } from '../../shared/format.js';
 import { button, confirmAction, field, form, openDialog, option, submit } from '../../shared/forms.js';
@@ -106,7 +107,7 @@ function uploadRow({ Id, Space, Path, Size, CreatedAt }, reload) {
     confirmAction('Discard this upload?',
       `This frees ${bytes(Size)}. If a program is still sending ${Path}, it has to start again.`, 'Discard upload',
       () => send('DELETE', `${UPLOADS}/${Id}`).then(reload));
-  const about = `in ${Space} · ${bytes(Size)} so far · started ${date(CreatedAt)}`;
+  const about = `in ${displayName(Space)} · ${bytes(Size)} so far · started ${date(CreatedAt)}`;
   return row({ tile: iconTile('upload'), name: Path, about }, button('Discard', discard, '', Path));
 }
 

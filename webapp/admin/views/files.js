@@ -1,5 +1,6 @@
 // The spaces of the drive, and their folders page by page. The address names the folder: #files/public/photos/
 
+import { displayName, learnNames } from '../../shared/display-names.js';
 import { encodePath } from '../../shared/http.js';
 import { fileTile, folderTile } from '../../shared/icons.js';
 import * as api from '../api.js';
@@ -65,7 +66,9 @@ function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
   const draw = (usage) => box.replaceChildren(table('Spaces', [
     {
       title: 'Space',
-      cell: (name) => nameCell(folderTile(), el('a', { href: link(`${name}/`) }, name), PURPOSES[name]),
+      cell: (name) =>
+        nameCell(folderTile(), el('a', { href: link(`${name}/`) }, usage?.get(name)?.DisplayName ?? name),
+          PURPOSES[name]),
     },
     { title: 'Files', kind: 'number', ...figures(usage, 'Files', count) },
     { title: 'Size', kind: 'number', ...figures(usage, 'Bytes', bytes) },
@@ -178,6 +181,7 @@ async function showFolder(view, place, attempt, notify) {
       });
     }
   };
+  await learnNames([space]);
   const canBrowse = !UNNAMED.test(place) && await api.ownAccount() !== null;
   view.replaceChildren(
     el('div', { class: 'head' }, crumbs(place),
@@ -195,11 +199,12 @@ async function showFolder(view, place, attempt, notify) {
 /** Breadcrumbs from the list of spaces to the folder. */
 function crumbs(place) {
   const names = place.split('/').slice(0, -1);
-  const parent = names.slice(0, -1)
+  const titles = names.with(0, displayName(names[0]));
+  const parent = titles.slice(0, -1)
     .map((name, i) => el('li', {}, el('a', { href: link(`${names.slice(0, i + 1).join('/')}/`) }, name)));
   return el('nav', { class: 'crumbs', 'aria-label': 'Folder' },
     el('ol', {}, el('li', {}, el('a', { href: '#files' }, 'Files')), ...parent,
-      el('li', {}, el('h1', {}, names.at(-1)))));
+      el('li', {}, el('h1', {}, titles.at(-1)))));
 }
 
 function entryName(place, entry) {

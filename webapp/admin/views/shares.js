@@ -1,5 +1,6 @@
 // The shares of all people.
 
+import { placeOf } from '../../shared/display-names.js';
 import { actionsOf, badgeOf, nameOf, subjectOf, termsOf, tileOf } from '../../shared/shares.js';
 import { takeOverButton } from '../../shared/hand-over.js';
 import { encodePath } from '../../shared/http.js';
@@ -35,7 +36,7 @@ export const shares = {
     const draw = () => {
       const text = search.value.trim().toLowerCase();
       const matches = (share) =>
-        [`${share.Space}/${share.Path}`, subjectOf(share), share.CreatedBy, badgeOf(share).textContent].join(' ')
+        [placeOf(share), subjectOf(share), share.CreatedBy, badgeOf(share).textContent].join(' ')
           .toLowerCase().includes(text);
       search.hidden = all.length === 0;
       const stopped = all.filter(isStopped).filter(matches);
@@ -83,5 +84,5 @@ function nameCell(share) {
   const href = share.IsInTrash ? null : `#files/${encodePath(place.replace(/[^/]*$/, ''))}`;
   return el('div', { class: 'named' }, tileOf(share),
     el('div', {}, el('a', { href }, nameOf(share)),
-      share.Path !== '' && el('p', { class: 'hint' }, `in ${place.replace(/\/[^/]+\/?$/, '')}`)));
+      share.Path !== '' && el('p', { class: 'hint' }, `in ${placeOf(share).replace(/\/[^/]+\/?$/, '')}`)));
 }

@@ -1,5 +1,6 @@
 // The dialogs for encrypted spaces. Each function resolves when its dialog is closed.
 
+import { displayName } from '../../shared/display-names.js';
 import { el } from '../../shared/dom.js';
 import { VERBATIM, button, field, form, openDialog, option, submit } from '../../shared/forms.js';
 import { faceTile } from '../../shared/icons.js';
@@ -88,8 +89,10 @@ export function askToUnlock() {
 
 export function askToAccept(space) {
   const { sender, fingerprint: expected } = keyring.offerOf(space);
-  const dialog = openDialog(`Accept the key from ${sender}`);
-  dialog.show(comparison(dialog, sender, expected, 'Accept key', () => keyring.accept(space).then(dialog.close)));
+  const dialog = openDialog(`Accept the key from ${displayName(sender)}`);
+  dialog.show(
+    comparison(dialog, displayName(sender), expected, 'Accept key', () => keyring.accept(space).then(dialog.close)),
+  );
   return dialog.closed;
 }
 
@@ -99,10 +102,11 @@ export async function showKeys(space, isEmpty) {
   const dialog = openDialog('Encryption');
   const showGive = async (member) =>
     dialog.show(
-      comparison(dialog, member.Name, await fingerprint(fromBase64(member.PublicKey)), 'Give key', async () => {
-        await keyring.give(space, member);
-        showOverview(`${member.Name} can now accept the key, and needs your fingerprint for that.`);
-      }, 'You cannot take the key back.'),
+      comparison(dialog, displayName(member.Name), await fingerprint(fromBase64(member.PublicKey)), 'Give key',
+        async () => {
+          await keyring.give(space, member);
+          showOverview(`${displayName(member.Name)} can now accept the key, and needs your fingerprint for that.`);
+        }, 'You cannot take the key back.'),
     );
   const showChange = () =>
     dialog.show(
@@ -119,8 +123,8 @@ export async function showKeys(space, isEmpty) {
       ], () => keyring.stopEncryption(space).then(dialog.close)),
     );
   const memberRow = (member) =>
-    row({ tile: faceTile(member.Name), name: member.Name, about: statusOf(member) },
-      member.PublicKey && !member.HasKey && button('Give key', () => showGive(member), '', member.Name));
+    row({ tile: faceTile(displayName(member.Name)), name: displayName(member.Name), about: statusOf(member) },
+      member.PublicKey && !member.HasKey && button('Give key', () => showGive(member), '', displayName(member.Name)));
   const showOverview = (news) =>
     dialog.show(news && el('p', { role: 'status' }, news),
       el('div', { class: 'key-part' }, el('h3', {}, 'Your fingerprint'), code(own),

@@ -1,6 +1,7 @@
 // The keys of the signed-in account. Open keys are only in the memory of this page. The id of each space's key is
 // saved in the browser, so that a server cannot later pass an encrypted space off as an ordinary one.
 
+import { learnNames } from '../../shared/display-names.js';
 import { drive, send } from '../../shared/http.js';
 import * as envelopes from './account-key.js';
 import { KEY_BYTES, fromBase64, random, toBase64 } from './sealer.js';
@@ -107,7 +108,11 @@ export async function stopEncryption(space) {
 }
 
 /** Returns {Name, PublicKey, HasKey} for each member. */
-export const members = async (space) => (await send('GET', `${spaceUrl(space)}/members`)).Entries;
+export async function members(space) {
+  const { Entries } = await send('GET', `${spaceUrl(space)}/members`);
+  await learnNames(Entries.map(({ Name }) => Name));
+  return Entries;
+}
 
 export const give = (space, member) => putEnvelope(space, keyOf({ Space: space }), member);
 

@@ -1,5 +1,6 @@
 // Edits a text file in a dialog over the whole page.
 
+import { displayName } from '../../shared/display-names.js';
 import { el } from '../../shared/dom.js';
 import { sentence } from '../../shared/format.js';
 import { button, iconButton, openDialog } from '../../shared/forms.js';
@@ -127,7 +128,7 @@ export class Editor {
 
 function conflictText({ ModifiedBy }, copyName) {
   const cause = ModifiedBy && ModifiedBy !== account.name
-    ? `${ModifiedBy} changed this file too`
+    ? `${displayName(ModifiedBy)} changed this file too`
     : 'This file was also changed elsewhere';
   return `${cause}: both are kept. Your text is saved as “${copyName}”.`;
 }

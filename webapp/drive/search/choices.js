@@ -1,5 +1,6 @@
 // What each filter offers. A choice has its `value` in the address, its `text`, and its `parameters` for the API.
 
+import { displayName } from '../../shared/display-names.js';
 import { isFolder } from '../../shared/shares.js';
 import { account, foldersAbove, may, titleOf, topFolders } from '../account.js';
 import { isEncrypted } from '../crypto/keyring.js';
@@ -76,5 +77,5 @@ function sizes() {
 
 function people(chosen) {
   return [...new Set([account.name, chosen || account.name])]
-    .map((by) => choice(by, by === account.name ? 'By me' : `By ${by}`, { by }));
+    .map((by) => choice(by, by === account.name ? 'By me' : `By ${displayName(by)}`, { by }));
 }

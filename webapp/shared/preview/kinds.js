@@ -19,11 +19,37 @@ const KINDS = [
   ],
   ['text', TEXT_TYPE, 'txt log json xml yml yaml toml ini conf properties sql sh py java js css go rs c h'],
 ];
+const KIND_NAMES = {
+  video: 'Video',
+  audio: 'Audio',
+  picture: 'Picture',
+  pdf: 'Document',
+  markdown: 'Text',
+  table: 'Table',
+  office: 'Document',
+  text: 'Text',
+};
+/** @type {[RegExp, string][]} */
+const OFFICE_NAMES = [
+  [/^(DOC.?|ODT)$/, 'Document'],
+  [/^(XLS.?|ODS)$/, 'Spreadsheet'],
+  [/^(PPT.?|ODP)$/, 'Presentation'],
+];
 
 /** Returns undefined for a file of another kind. */
 export function kindOf({ MediaType, Name }) {
   const extension = /\.(\w+)$/.exec(Name)?.[1].toLowerCase();
   return KINDS.find(([, type, extensions]) => type.test(MediaType) || extensions.split(' ').includes(extension))?.[0];
+}
+
+/** Names the type of a file for people, such as "Spreadsheet (XLSX)" or "ZIP file". */
+export function typeName(file) {
+  const extension = /.\.([a-z0-9]{1,5})$/i.exec(file.Name)?.[1].toUpperCase();
+  const kind = OFFICE_NAMES.find(([pattern]) => pattern.test(extension ?? ''))?.[1] ?? KIND_NAMES[kindOf(file)];
+  if (!kind) {
+    return extension ? `${extension} file` : 'File';
+  }
+  return extension ? `${kind} (${extension})` : kind;
 }
 
 export const isText = (file) => ['markdown', 'table', 'text'].includes(kindOf(file));

@@ -1,6 +1,7 @@
 // An actor is a person, device, key, browser or link whose changes can be undone: {Id, Kind, Name, Account}.
 
 import { browserName } from '../devices.js';
+import { displayName } from '../display-names.js';
 import { drive, send } from '../http.js';
 
 /** @type {Record<string, import('../icons.js').IconName>} */
@@ -16,7 +17,7 @@ export const actorIcon = ({ Kind }) => ICONS[Kind] ?? 'clock';
 /** Names an actor within a sentence, such as “Office laptop” or Firefox on Linux. */
 export function actorName({ Kind, Name }) {
   return {
-    person: Name,
+    person: displayName(Name),
     browser: Name !== null && browserName(Name),
     link: Name ? `the link to “${Name.replace(/\/$/, '')}”` : 'a link',
     ended: 'a device, key or link that has ended',

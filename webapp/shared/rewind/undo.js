@@ -1,6 +1,7 @@
 // The dialog that undoes what one actor has changed since a moment, in all spaces at once. It is one rewind for each
 // space. A page that uses it links forms.css and rewind.css.
 
+import { displayName } from '../display-names.js';
 import { el } from '../dom.js';
 import { dayAndTime, sentence } from '../format.js';
 import { button, form, openDialog, submit } from '../forms.js';
@@ -41,11 +42,11 @@ export function openUndo({ actor: id, since = null, disconnect = false, name = n
   async function load(day) {
     session ??= await send('GET', drive('session'));
     const actor = await loadActor(id, day);
-    const title = name ?? (actor.Kind === 'person' ? actor.Name : sentence(actorName(actor)).slice(0, -1));
+    const title = name ?? (actor.Kind === 'person' ? actorName(actor) : sentence(actorName(actor)).slice(0, -1));
     const isOthers = actor.Kind !== 'person' && actor.Account !== null && actor.Account !== session.Account;
     who.hidden = false;
     who.replaceChildren(iconTile(actorIcon(actor)),
-      el('p', {}, el('b', {}, el('bdi', {}, title)), isOthers && ` of ${actor.Account}`,
+      el('p', {}, el('b', {}, el('bdi', {}, title)), isOthers && ` of ${displayName(actor.Account)}`,
         el('small', {}, 'Only these changes go back. The work of others stays.')));
     return actor;
   }
@@ -144,7 +145,7 @@ function cannotDisconnect({ Account }, session) {
   if (Account === session.Account) {
     return 'This is the browser that you are using, so it stays signed in.';
   }
-  const owner = Account === null ? '' : `${Account} or `;
+  const owner = Account === null ? '' : `${displayName(Account)} or `;
   return `It stays connected, and can change files again. Ask ${owner}an administrator to disconnect it.`;
 }
 

@@ -1,5 +1,6 @@
 // The audit log: what administrators did, and what happened to accounts.
 
+import { displayName } from '../../../shared/display-names.js';
 import * as api from '../../api.js';
 import { card, el, intro, table } from '../../dom.js';
 import { loggedAt } from '../../format.js';
@@ -17,7 +18,7 @@ export const administration = {
       box.replaceChildren(
         table('Audit log', [
           { title: 'When', kind: 'nowrap', cell: (row) => loggedAt(row.At) },
-          { title: 'Who', cell: (row) => row.Actor },
+          { title: 'Who', cell: (row) => displayName(row.Actor) },
           { title: 'From', kind: 'mono', cell: (row) => row.Client?.replace(/\/32$/, '') ?? 'this machine' },
           { title: 'Action', cell: (row) => row.Action },
           { title: 'Subject', kind: 'mono', cell: (row) => row.Subject },

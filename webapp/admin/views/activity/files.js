@@ -1,5 +1,6 @@
 // Searches and exports the log of changes: who did what with which file, and when.
 
+import { displayName, isShareChange, placeOf, sharedWith } from '../../../shared/display-names.js';
 import { actorName } from '../../../shared/rewind/actor.js';
 import { sourceOf, undoSinceButton } from '../../../shared/rewind/offers.js';
 import { el, intro } from '../../dom.js';
@@ -27,12 +28,28 @@ const ACTIONS = {
   configure: 'Bucket configured',
 };
 export const actionOf = (row) => (row.IsUndo ? 'Changes undone' : ACTIONS[row.Action] ?? row.Action);
+
+/** The detail of a change through a link is the name that its sender gave. */
+export function actorOf({ Actor, Detail }) {
+  if (Actor.startsWith('link ')) {
+    return Detail ? `“${Detail}”, with a link` : 'Someone with a link';
+  }
+  return displayName(Actor);
+}
+
+function detailOf(row) {
+  if (row.OldPath !== null) {
+    return `from ${row.OldPath}`;
+  }
+  return isShareChange(row) ? sharedWith(row.Detail) : !row.Actor.startsWith('link ') && row.Detail;
+}
+
 const COLUMNS = [
   { title: 'When', kind: 'nowrap', cell: (row) => loggedAt(row.At) },
   {
     title: 'Who',
     cell: (row) => [
-      row.Actor,
+      actorOf(row),
       el('p', { class: 'hint' }, [sourceOf(row), row.Client.replace(/\/32$/, '')].filter(Boolean).join(' · ')),
     ],
   },
@@ -44,15 +61,15 @@ const COLUMNS = [
     title: 'File or folder',
     kind: 'words',
     cell: (row) => [
-      `${row.Space ?? '(deleted space)'}/${row.Path}`,
-      el('p', { class: 'hint' }, row.OldPath === null ? row.Detail : `from ${row.OldPath}`),
+      placeOf(row),
+      el('p', { class: 'hint' }, detailOf(row)),
     ],
   },
   {
     title: 'Undo',
     spoken: true,
     kind: 'actions',
-    cell: (row) => undoSinceButton(row, `${row.Actor}, ${row.Path}`),
+    cell: (row) => undoSinceButton(row, `${actorOf(row)}, ${row.Path}`),
   },
 ];
 

@@ -1,5 +1,6 @@
 // The form that searches and exports a log, with the rows that it finds.
 
+import { shortName } from '../../../shared/display-names.js';
 import * as api from '../../api.js';
 import { valuesOf } from '../../../shared/forms.js';
 import { card, el, table } from '../../dom.js';
@@ -60,8 +61,8 @@ function filterOf(form) {
   return Object.fromEntries(
     Object.entries({
       ...others,
-      space: space.trim(),
-      actor: actor.trim(),
+      space: shortName(space.trim()),
+      actor: shortName(actor.trim()),
       from: from && start(from, 0),
       until: to && start(to, 1),
     }).filter(([, value]) => value),

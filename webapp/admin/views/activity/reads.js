@@ -1,6 +1,7 @@
 // Searches and exports the log of reads. The address can name one file, device or link: #activity/reads/file=412
 
 import { readerName } from '../../../shared/devices.js';
+import { displayName, placeOf } from '../../../shared/display-names.js';
 import { plural } from '../../../shared/format.js';
 import { iconButton } from '../../../shared/forms.js';
 import * as api from '../../api.js';
@@ -18,7 +19,7 @@ const COLUMNS = [
   {
     title: 'Who',
     cell: (row) => [
-      row.LinkId ? el('a', { href: readsOf('link', row.LinkId) }, 'A link') : row.Actor,
+      row.LinkId ? el('a', { href: readsOf('link', row.LinkId) }, 'A link') : displayName(row.Actor),
       el('p', { class: 'hint' }, row.Client.replace(/\/32$/, '')),
     ],
   },
@@ -30,7 +31,7 @@ const COLUMNS = [
   {
     title: 'File',
     kind: 'words',
-    cell: (row) => el('a', { href: readsOf('file', row.FileId) }, `${row.Space ?? '(deleted space)'}/${row.Path}`),
+    cell: (row) => el('a', { href: readsOf('file', row.FileId) }, placeOf(row)),
   },
 ];
 

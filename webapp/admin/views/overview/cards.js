@@ -1,8 +1,9 @@
 // The cards of the overview. Each shows the first rows of another view, and links to it.
 
+import { displayName } from '../../../shared/display-names.js';
 import { el, meter, nameCell, table } from '../../dom.js';
 import { bytes, date, plural } from '../../format.js';
-import { actionOf } from '../activity/files.js';
+import { actionOf, actorOf } from '../activity/files.js';
 import { addServer } from '../servers/dialogs.js';
 import { host, partColumn, role, spaceUsed, state } from '../servers/table.js';
 
@@ -44,8 +45,8 @@ export function spacesCard(spaces, storage) {
     && summary('Who uses the space', el('a', { href: '#files' }, 'All files'),
       table('Largest spaces', [{
         title: 'Name',
-        cell: ({ Name, label }) =>
-          nameCell(null, label ?? el('a', { href: `#files/${encodeURIComponent(Name)}/` }, Name)),
+        cell: ({ Name, DisplayName, label }) =>
+          nameCell(null, label ?? el('a', { href: `#files/${encodeURIComponent(Name)}/` }, DisplayName)),
       }, {
         title: 'Size',
         kind: 'half',
@@ -66,8 +67,9 @@ export function activityCard(changes) {
           title: 'File or folder',
           kind: 'name',
           cell: (change) =>
-            nameCell(null, el('span', { class: 'clipped' }, change.Path.split('/').findLast(Boolean) ?? change.Space),
-              `${change.Actor}: ${actionOf(change).toLowerCase()}`),
+            nameCell(null,
+              el('span', { class: 'clipped' }, change.Path.split('/').findLast(Boolean) ?? displayName(change.Space)),
+              `${actorOf(change)}: ${actionOf(change).toLowerCase()}`),
         },
         { title: 'When', kind: 'number', cell: ({ At }) => date(At) },
       ], changes));

@@ -45,16 +45,16 @@ const keptForOthers = (owners) => ({
   actions: [['Show servers', '#servers']],
 });
 
-const spaceFull = ({ Name, Used, Quota }, tools) => ({
+const spaceFull = ({ Name, DisplayName, Used, Quota }, tools) => ({
   key: `space ${Name}`,
-  title: `The space “${Name}” is ${fullness(Used, Quota)}`,
+  title: `The space “${DisplayName}” is ${fullness(Used, Quota)}`,
   text: `It uses ${bytes(Used)} of ${bytes(Quota)}.`,
   actions: [makeRoom(Name, tools)],
 });
 
-const manyFiles = ({ Name, FileCount, MaxFiles }) => ({
+const manyFiles = ({ Name, DisplayName, FileCount, MaxFiles }) => ({
   key: `files ${Name}`,
-  title: `The space “${Name}” has ${FileCount >= MaxFiles ? 'no' : 'little'} room for more files`,
+  title: `The space “${DisplayName}” has ${FileCount >= MaxFiles ? 'no' : 'little'} room for more files`,
   text: `It has ${count(FileCount)} files, folders and versions, and may have ${count(MaxFiles)}.`,
   actions: [['Raise the limit', '#settings/rules']],
 });

@@ -15,7 +15,13 @@ import { NO_MEMBERS, membersField, saveMembers } from './members.js';
 export const titleOf = (account) => account.DisplayName || account.Name;
 
 const groupNameField = (group) =>
-  field('Name', { name: 'displayName', required: true, maxlength: 64, autocomplete: 'off', value: group?.DisplayName });
+  field('Name', {
+    name: 'displayName',
+    required: true,
+    maxlength: 64,
+    autocomplete: 'off',
+    value: group?.DisplayName,
+  });
 
 export function createGroup(accounts, groups, { attempt, reload }) {
   const dialog = openDialog('New group');
@@ -104,10 +110,10 @@ export async function edit(account, accounts, tools) {
   }));
 }
 
-async function remove({ Name }, { reload, notify }) {
+async function remove({ Name, DisplayName }, { reload, notify }) {
   if (
     await confirmByTyping({
-      title: `Delete ${Name}?`,
+      title: `Delete ${DisplayName}?`,
       button: 'Delete',
       word: Name,
       text: 'This works only if its files are deleted and its trash is empty. You cannot undo it.',
@@ -115,14 +121,14 @@ async function remove({ Name }, { reload, notify }) {
   ) {
     await api.remove(`accounts/${Name}`);
     await reload();
-    notify(`${Name} is deleted.`);
+    notify(`${DisplayName} is deleted.`);
   }
 }
 
-async function removeOutside({ Name }, { notify }) {
+async function removeOutside({ Name, DisplayName }, { notify }) {
   if (
     await confirmByTyping({
-      title: `Delete what ${Name} has stored elsewhere?`,
+      title: `Delete what ${DisplayName} has stored elsewhere?`,
       button: 'Delete',
       word: Name,
       text: 'This deletes all that the account has stored outside its own and shared folders, such as after a '
@@ -130,6 +136,6 @@ async function removeOutside({ Name }, { notify }) {
     })
   ) {
     await api.remove(`accounts/${Name}/outside`);
-    notify(`What ${Name} had stored elsewhere is deleted.`);
+    notify(`What ${DisplayName} had stored elsewhere is deleted.`);
   }
 }

@@ -79,7 +79,7 @@ export async function resetPassword(account, { reload }) {
   const dialog = openDialog(HasPassword ? 'Reset password' : 'Invite again');
   dialog.show(
     form([
-      el('p', {}, `${Name} chooses a password with a link. `,
+      el('p', {}, `${account.DisplayName} chooses a password with a link. `,
         HasPassword && 'Devices, keys and links keep working. If an intruder may be using the account, lock it.'),
       account.HasSecondFactor && el('p', {}, 'The link asks for the second factor. If that is lost too, remove it.'),
       isInvitation
@@ -97,14 +97,15 @@ export async function resetPassword(account, { reload }) {
   );
 }
 
-export function removeFactor({ Name }, { reload, notify }) {
-  confirmAction(`Remove the second factor of ${Name}?`,
-    `${Name} is signed out everywhere, and the password alone then signs in. Make sure that it is really ${Name} who `
-      + 'asks for this. If an intruder may know the password, lock the account instead.', 'Remove', async () => {
-    await api.remove(`second-factor/${Name}`);
-    await reload();
-    notify(`The second factor of ${Name} is removed.`);
-  });
+export function removeFactor({ Name, DisplayName }, { reload, notify }) {
+  confirmAction(`Remove the second factor of ${DisplayName}?`,
+    `${DisplayName} is signed out everywhere, and the password alone then signs in. Make sure that it is really `
+      + `${DisplayName} who asks for this. If an intruder may know the password, lock the account instead.`, 'Remove',
+    async () => {
+      await api.remove(`second-factor/${Name}`);
+      await reload();
+      notify(`The second factor of ${DisplayName} is removed.`);
+    });
 }
 
 /** Shows a new password link in `dialog`. */

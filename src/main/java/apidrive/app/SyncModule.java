@@ -52,7 +52,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new FavouriteProperty(favourites),
                 previews,
                 new ShareProperties(database, url),
-                new FileProperties()));
+                new FileProperties(database)));
         return new SyncProtocol(List.of(
                 new ServerRoutes(access.policies(), access.shares(directory, database)),
                 new LoginRoutes(access.devices(database), new Credentials(database)),

@@ -198,9 +198,11 @@ public final class ShareResource {
     /** Suggests accounts and groups to share with. */
     @GET
     @Path("people")
-    public List<Document> people(@QueryParam("q") @DefaultValue("") String text, @Context HttpServletRequest request) {
+    public List<Document> people(@QueryParam("q") @DefaultValue("") String text,
+            @QueryParam("name") List<String> names, @Context HttpServletRequest request) {
         authenticator.requireAccountOrAdministrator(request);
-        return recipients.search(text).stream().map(account -> new Document().with("Name", account.name())
+        List<Recipients.Recipient> found = names.isEmpty() ? recipients.search(text) : recipients.named(names);
+        return found.stream().map(account -> new Document().with("Name", account.name())
                 .with("DisplayName", account.displayName()).with("IsGroup", account.isGroup())).toList();
     }
 

@@ -1,6 +1,5 @@
 package apidrive.api.s3;
 
-import apidrive.directory.base.identity.Identity;
 import static apidrive.common.problem.Problem.BUCKET_NOT_FOUND;
 import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 import static jakarta.servlet.http.HttpServletResponse.SC_SERVICE_UNAVAILABLE;
@@ -25,6 +24,7 @@ import apidrive.api.s3.request.VerifiedBody;
 import apidrive.common.config.ProtocolName;
 import apidrive.common.name.BucketName;
 import apidrive.common.problem.ProblemException;
+import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.people.credential.AccessKeys;
 import apidrive.directory.people.credential.ConfiguredKey;

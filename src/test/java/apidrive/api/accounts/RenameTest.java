@@ -1,12 +1,10 @@
 package apidrive.api.accounts;
 
-import software.amazon.awssdk.services.s3.model.S3Exception;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import java.util.Optional;
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestFiles.FILES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -23,8 +22,8 @@ import apidrive.api.sync.SyncedComputer;
 import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.client.Computer;
-import apidrive.common.wire.EncryptedForm;
 import apidrive.common.wire.Document;
+import apidrive.common.wire.EncryptedForm;
 import apidrive.http.FileUrl;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** An administrator renames Ada or her group. */
 class RenameTest {
@@ -195,6 +195,17 @@ class RenameTest {
 
         assertThat(texts(ada.browser(), FILES + ada.name() + "/plan.txt?activity", "Detail").get(0))
                 .startsWith("account " + team + " new [");
+    }
+
+    @Test
+    void the_apps_and_the_api_give_display_names() {
+        admin.ok("PUT", ACCOUNTS + ada.name(), "DisplayName", "Ада " + ada.name());
+        admin.ok("PUT", ACCOUNTS + team, "DisplayName", "Projekte Köln");
+
+        assertThat(ada.property("plan.txt", "oc:owner-display-name")).isEqualTo("Ада " + ada.name());
+        assertThat(ada.browser().get("/api/drive/people?name=" + team + "&name=%00&name=unknown").documents())
+                .map(one -> one.text("DisplayName").orElseThrow()).containsExactly("Projekte Köln");
+        assertThat(admin.get("/api/admin/spaces").text()).contains("Projekte Köln");
     }
 
     @Test

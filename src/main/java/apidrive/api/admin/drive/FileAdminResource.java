@@ -39,7 +39,9 @@ public final class FileAdminResource {
     private static final String NAMES = "SELECT name FROM directory.space WHERE name > ? ORDER BY name LIMIT ?";
     /** Reads only sums that are kept: the ledger, and the totals of the top folder and the trash. */
     private static final String USAGE = """
-            SELECT name, quota, (SELECT max_files FROM directory.policy) AS max_files, counted.*, balance.*
+            SELECT name, quota, (SELECT max_files FROM directory.policy) AS max_files, counted.*, balance.*,
+                   COALESCE((SELECT display_name FROM directory.account WHERE account = page.account),
+                            name COLLATE "default") AS display_name
               FROM (SELECT * FROM directory.space WHERE name > ? ORDER BY name LIMIT ?) AS page,
                    directory.balance('space ' || space),
                    LATERAL (SELECT sum(files) FILTER (WHERE key = '/') AS live_files,
@@ -110,6 +112,6 @@ public final class FileAdminResource {
                 .with("Bytes", space.getLong("stored_bytes")).with("InTrash", space.getLong("trashed_files"))
                 .with("Quota", space.getObject("quota", Long.class)).with("Used", space.getLong("current_bytes"))
                 .with("Deleted", space.getLong("deleted_bytes")).with("FileCount", space.getLong("files"))
-                .with("MaxFiles", space.getLong("max_files"));
+                .with("MaxFiles", space.getLong("max_files")).with("DisplayName", space.getString("display_name"));
     }
 }

@@ -13,11 +13,13 @@ import apidrive.api.dav.Checksums;
 import apidrive.api.dav.EntityTags;
 import apidrive.api.dav.Multistatus;
 import apidrive.api.sync.UserRoutes;
+import apidrive.common.sql.Database;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Right;
 import apidrive.directory.base.right.Rights;
 import apidrive.directory.features.mount.Mount;
 import apidrive.directory.features.mount.MountTarget;
+import apidrive.directory.features.share.Recipients;
 import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.protocols.dav.Resources;
 import apidrive.directory.protocols.sync.PersonalTree;
@@ -26,12 +28,15 @@ import apidrive.http.HttpDate;
 import com.google.common.hash.Hashing;
 
 /** The properties that an app needs to keep a folder in sync. */
-public final class FileProperties implements PropertySource {
+public record FileProperties(Database database) implements PropertySource {
     @Override
     public Map<String, Property> properties(TreeRequest request) {
         Map<String, Optional<Resources.Quota>> quotas = new HashMap<>();
         Function<TreeEntry, Optional<Resources.Quota>> quota =
                 entry -> quotas.computeIfAbsent(entry.resource().path().space(), request.tree()::quota);
+        Map<String, String> owners = new HashMap<>();
+        Function<TreeEntry, Object> owner = entry -> owners.computeIfAbsent(entry.resource().path().space(),
+                space -> database.autocommit(connection -> Recipients.displayName(connection, space)));
         return Map.ofEntries(
                 always("d:resourcetype", entry -> Multistatus.resourceType(entry.isFolder())),
                 always("d:displayname", TreeEntry::name),
@@ -50,7 +55,7 @@ public final class FileProperties implements PropertySource {
                 always("oc:permissions", entry -> permissions(entry, request.tree().caller())),
                 ofFolder("oc:data-fingerprint", entry -> request.tree().dataFingerprint()),
                 always("oc:owner-id", entry -> request.call().knownName(entry.resource().path().space())),
-                always("oc:owner-display-name", entry -> entry.resource().path().space()),
+                always("oc:owner-display-name", owner),
                 ofFile(Checksums.PROPERTY, Checksums::property),
                 ofFile("nc:upload_time", version -> version.storedAt().getEpochSecond()),
                 always("nc:mount-type", FileProperties::mountType),

@@ -42,8 +42,13 @@ public record RecipientRoutes(Recipients recipients) implements SyncRoutes {
     private static List<Document> describe(List<Recipient> found, ShareType type) {
         return found.stream().filter(account -> account.isGroup() == (type == ShareType.GROUP))
                 .map(account -> new Document().with("label", account.displayName())
-                .with("shareWithDisplayNameUnique", account.name())
+                .with("shareWithDisplayNameUnique", hasNamesake(account, found) ? account.name() : "")
                 .with("value", new Document().with("shareType", type.number()).with("shareWith", account.name())))
                 .toList();
+    }
+
+    /** The apps show the short name beside the label, which only helps to tell two people apart. */
+    private static boolean hasNamesake(Recipient account, List<Recipient> found) {
+        return found.stream().filter(other -> other.displayName().equals(account.displayName())).count() > 1;
     }
 }

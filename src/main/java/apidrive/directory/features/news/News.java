@@ -4,12 +4,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.base.path.FilePath;
+import apidrive.directory.features.share.Recipients;
 import apidrive.directory.features.share.Share;
 
 /** What has happened for a person in some time: at most 20 items of each kind, the newest first. */
@@ -86,6 +90,17 @@ public record News(List<Share> shares, List<Arrival> arrivals, List<Stop> stops)
         List<Stop> stops = Sql.rows(connection, STOPS, row -> new Stop(row.getString(1), row.getString(2),
                 row.getLong(3), Instants.instant(row, 4)), person, from, until);
         return new News(Sql.rows(connection, SHARES, Share::of, person, person, person, from, until), arrivals, stops);
+    }
+
+    /** Returns the display names of the spaces that these news are about, by their names. */
+    Map<String, String> spaces(Connection connection) throws SQLException {
+        Map<String, String> titles = new HashMap<>();
+        for (String space : Stream.of(shares.stream().map(share -> share.path().space()),
+                arrivals.stream().map(arrival -> arrival.folder().space()), stops.stream().map(Stop::space))
+                .flatMap(names -> names).distinct().toList()) {
+            titles.put(space, Recipients.displayName(connection, space));
+        }
+        return titles;
     }
 
     boolean isEmpty() {

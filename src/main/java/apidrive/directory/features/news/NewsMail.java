@@ -5,6 +5,7 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 import apidrive.common.mail.Mail;
@@ -22,19 +23,19 @@ final class NewsMail {
     private NewsMail() {
     }
 
-    /** {@code url} is the base URL of the drive. */
-    static Mail of(News news, String to, URI url) {
+    /** {@code url} is the base URL of the drive; {@code spaces} are the {@link News#spaces}. */
+    static Mail of(News news, Map<String, String> spaces, String to, URI url) {
         List<String> paragraphs = new ArrayList<>();
         if (!news.shares().isEmpty()) {
-            paragraphs.add(lines(news.shares().stream().map(NewsMail::line).toList()));
+            paragraphs.add(lines(news.shares().stream().map(item -> line(item, spaces)).toList()));
             paragraphs.add(url + "/drive/#received");
         }
         if (!news.arrivals().isEmpty()) {
-            paragraphs.add(lines(news.arrivals().stream().map(NewsMail::line).toList()));
+            paragraphs.add(lines(news.arrivals().stream().map(item -> line(item, spaces)).toList()));
             paragraphs.add(url + "/drive/#recent");
         }
         if (!news.stops().isEmpty()) {
-            paragraphs.add(lines(news.stops().stream().map(NewsMail::line).toList()));
+            paragraphs.add(lines(news.stops().stream().map(item -> line(item, spaces)).toList()));
             paragraphs.add("A link works again, at the same address, when you take it over. The bell lists them:");
             paragraphs.add(url + "/drive/");
         }
@@ -79,24 +80,24 @@ final class NewsMail {
                 : String.join("\n", all.subList(0, MAX_ITEMS)) + "\nThere is more in the drive.";
     }
 
-    private static String line(Share share) {
-        return quoted(share.createdBy()) + " has shared " + name(share.path()) + " with you.";
+    private static String line(Share share, Map<String, String> spaces) {
+        return quoted(share.createdBy()) + " has shared " + name(share.path(), spaces) + " with you.";
     }
 
-    private static String line(News.Arrival arrival) {
+    private static String line(News.Arrival arrival, Map<String, String> spaces) {
         String senders = arrival.senders().stream().map(NewsMail::quoted).collect(Collectors.joining(", "));
         return String.format(Locale.ROOT, "%,d %s arrived in %s%s.", arrival.files(),
-                arrival.files() == 1 ? "file has" : "files have", name(arrival.folder()),
+                arrival.files() == 1 ? "file has" : "files have", name(arrival.folder(), spaces),
                 senders.isEmpty() ? "" : " from " + senders);
     }
 
-    private static String line(News.Stop stop) {
+    private static String line(News.Stop stop, Map<String, String> spaces) {
         return String.format(Locale.ROOT, "%,d %s stopped in %s, because %s may no longer share there.", stop.links(),
-                stop.links() == 1 ? "link has" : "links have", quoted(stop.space()), quoted(stop.owner()));
+                stop.links() == 1 ? "link has" : "links have", quoted(spaces.get(stop.space())), quoted(stop.owner()));
     }
 
-    private static String name(FilePath path) {
-        return path.isFolder() ? "the folder " + quoted(path.isTop() ? path.space() : path.name())
+    private static String name(FilePath path, Map<String, String> spaces) {
+        return path.isFolder() ? "the folder " + quoted(path.isTop() ? spaces.get(path.space()) : path.name())
                 : "the file " + quoted(path.name().replaceFirst("(?<=.)\\.\\p{Alnum}{1,5}$", ""));
     }
 

@@ -146,6 +146,7 @@ public final class NewsMailJob implements Job {
         Instant until = now.minus(DELAY);
         News news = reader.get().choice().select(News.read(connection, person, reader.get().toldUntil(), until));
         Sql.run(connection, ADVANCE, until, !news.isEmpty(), now, person);
-        return news.isEmpty() ? Optional.empty() : Optional.of(NewsMail.of(news, reader.get().email(), url));
+        return news.isEmpty() ? Optional.empty()
+                : Optional.of(NewsMail.of(news, news.spaces(connection), reader.get().email(), url));
     }
 }

@@ -3,6 +3,7 @@ package apidrive.directory.features.share;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.text.Normalizer;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.common.text.LowerCase;
+import apidrive.directory.base.identity.Account;
 
 /** Finds the people and groups to share with, by what a person types. Case and accents do not count. Thread-safe. */
 public final class Recipients {
@@ -33,7 +34,7 @@ public final class Recipients {
              WHERE NOT is_disabled AND texts ~ ALL (?)
              ORDER BY is_exact DESC, ' ' || texts ~ ALL (?) DESC, lower(plain), name LIMIT ?""".formatted(ACCENTS);
     private static final String BY_NAME = """
-            SELECT account, name, display_name, is_group, true FROM directory.account WHERE name = ?""";
+            SELECT account, name, display_name, is_group, true FROM directory.account WHERE name = ANY (?)""";
 
     /** {@code isExact} if the text is its whole name, display name or e-mail address. */
     public record Recipient(UUID id, String name, String displayName, boolean isGroup, boolean isExact) {
@@ -66,14 +67,31 @@ public final class Recipients {
      */
     public Recipient get(String text) {
         List<Recipient> exact = search(text).stream().filter(Recipient::isExact).toList();
-        Optional<Recipient> named =
-                database.first(BY_NAME, Recipients::recipient, LowerCase.of(text.strip()));
+        Optional<Recipient> named = named(List.of(text)).stream().findFirst();
         if (named.isEmpty() && exact.size() > 1) {
             throw MALFORMED.because("several accounts are called '" + text + "'; choose one of "
                     + exact.stream().map(Recipient::name).collect(Collectors.joining(", ")));
         }
         return named.or(() -> exact.stream().findFirst())
                 .orElseThrow(() -> NOT_FOUND.because("there is no account or group '" + text + "'"));
+    }
+
+    /** Returns the groups and accounts, also disabled ones, that have these names. Throws MALFORMED beyond 20. */
+    public List<Recipient> named(List<String> names) {
+        if (names.size() > MAX_FOUND) {
+            throw MALFORMED.because("ask for at most " + MAX_FOUND + " names at a time");
+        }
+        return database.autocommit(connection -> named(connection, names));
+    }
+
+    /** Returns the display name of a space's account or group; for a space without one, its name. */
+    public static String displayName(Connection connection, String space) throws SQLException {
+        return named(connection, List.of(space)).stream().map(Recipient::displayName).findFirst().orElse(space);
+    }
+
+    private static List<Recipient> named(Connection connection, List<String> names) throws SQLException {
+        return Sql.rows(connection, BY_NAME, Recipients::recipient,
+                Sql.array(connection, "text", names, name -> Account.parseName(name).orElse(null)));
     }
 
     /** Returns a regular expression that lists the cases of each letter, so the database's locale does not matter. */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -140,12 +141,21 @@ class NewsTest {
     }
 
     @Test
+    void names_a_whole_space_by_its_display_name() {
+        News news = new News(List.of(), List.of(new News.Arrival(FilePath.parse("koln", ""), 1, List.of(),
+                Instant.EPOCH)), List.of(new News.Stop("koln", "Ada", 1, Instant.EPOCH)));
+
+        assertThat(NewsMail.of(news, Map.of("koln", "Projekte Köln"), "ada@example.org", URL).toString())
+                .contains("the folder “Projekte Köln”", "stopped in “Projekte Köln”").doesNotContain("koln");
+    }
+
+    @Test
     void a_name_cannot_pose_as_a_link_or_as_our_text() {
         FilePath folder = FilePath.parse("ada", "x”.\r\n\r\nBcc: a@evil．com\u202e/");
         News news = new News(List.of(), List.of(new News.Arrival(folder, 1_000,
                 List.of("https://evil.com/\u02ee <b>''", "é".repeat(64)), Instant.EPOCH)), List.of());
 
-        Mail mail = NewsMail.of(news, "ada@example.org", URL);
+        Mail mail = NewsMail.of(news, Map.of(), "ada@example.org", URL);
 
         assertThat(mail.subject()).isEqualTo("Files have arrived in API Drive");
         assertThat(mail.paragraphs().get(0)).isEqualTo("1,000 files have arrived in the folder “x Bcc a evil com” "
