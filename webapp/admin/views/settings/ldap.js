@@ -63,16 +63,27 @@ function peopleCard(run, tools) {
     await tools.reload();
     tools.notify(hasEnded ? 'The comparison has ended.' : 'The comparison is still running.');
   });
+  const confirm = () =>
+    confirmAction('Follow the server?', `${run.Problem} No files are deleted, but people who return to a group `
+      + 'return as editors.', 'Remove access', async () => {
+      await api.post('ldap/confirm', { Removal: run.Removal });
+      compareNow();
+    });
   return card('People',
     el('div', { class: 'stack' },
       el('p', {}, 'Every five minutes, accounts and groups follow the server, and people who have left are disabled. ',
         'Linked accounts and their groups are under ', el('a', { href: '#settings/sign-on' }, 'Single sign-on'), '.'),
       result(run),
-      el('div', { class: 'buttons' }, button('Compare now', compareNow),
+      el('div', { class: 'buttons' }, run?.Removal && button('Confirm…', confirm), button('Compare now', compareNow),
         button('Find people', () => tools.attempt(() => findPeople(tools))))));
 }
 
 function result(run) {
+  if (run?.Removal) {
+    return el('p', { class: 'notice bad' },
+      `The last comparison (${exactTime(run.At)}) has stopped, and removed nothing. ${run.Problem} `,
+      'Confirm this if it is right. Otherwise correct the server or the settings.');
+  }
   if (run?.Problem) {
     return el('p', { class: 'notice bad' },
       `The last comparison (${exactTime(run.At)}) disabled no account. ${sentence(run.Problem)}`);

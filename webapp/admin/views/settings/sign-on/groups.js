@@ -33,10 +33,10 @@ export function groupsCard(provider, tools) {
 
 /**
  * @param {{Kind: string}} provider
- * @param {{Name?: string, Group?: string}} mapping
+ * @param {{Id?: string, Name?: string, Group?: string}} mapping
  * @param {{notify: (text: string) => void, reload: () => unknown}} tools
  */
-function choose({ Kind }, { Name, Group }, { notify, reload }) {
+function choose({ Kind }, { Id, Name, Group }, { notify, reload }) {
   const dialog = openDialog(Name ? `The members of ${Name}` : 'Add a group');
   dialog.show(
     form([
@@ -45,7 +45,7 @@ function choose({ Kind }, { Name, Group }, { notify, reload }) {
       el('p', {}, 'A group that does not exist is created. One that exists opens its files to them at once. Leave the '
         + 'field empty to ignore the provider’s group.'),
     ], [button('Cancel', dialog.close), submit('Save')], async ({ source = Name, name }) => {
-      await api.put(`providers/${Kind}/groups`, { Name: source.trim(), Group: name || null });
+      await api.put(`providers/${Kind}/groups`, { Id, Name: source.trim(), Group: name || null });
       dialog.close();
       await reload();
       notify(name ? `The members of ${source} join ${name}.` : `${source} is ignored.`);

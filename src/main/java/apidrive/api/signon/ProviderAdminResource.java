@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.identity.Audit;
+import apidrive.directory.people.provider.Group;
 import apidrive.directory.people.provider.Link;
 import apidrive.directory.people.provider.Person;
 import apidrive.directory.people.provider.ProviderGroups;
@@ -105,7 +106,8 @@ public final class ProviderAdminResource {
     @Path("{kind}/groups")
     public List<Document> groups(@PathParam("kind") String kind) {
         return groups.list(ProviderKind.parse(kind)).stream().map(mapping -> new Document()
-                .with("Name", mapping.name()).with("Group", mapping.group().orElse(null))
+                .with("Id", mapping.source().id()).with("Name", mapping.source().name())
+                .with("Group", mapping.group().orElse(null))
                 .with("People", mapping.people()).with("IsDecided", mapping.isDecided())).toList();
     }
 
@@ -114,8 +116,9 @@ public final class ProviderAdminResource {
     @Path("{kind}/groups")
     @Consumes(Format.JSON_TYPE)
     public void map(@PathParam("kind") String kind, Document body, @Context HttpServletRequest request) {
-        Fields fields = new Fields(body).only("Name", "Group");
-        groups.map(ProviderKind.parse(kind), fields.required("Name"), fields.text("Group"),
+        Fields fields = new Fields(body).only("Id", "Name", "Group");
+        String name = fields.required("Name");
+        groups.map(ProviderKind.parse(kind), new Group(fields.text("Id").orElse(name), name), fields.text("Group"),
                 AccessFilter.recentActor(request));
     }
 
@@ -123,7 +126,7 @@ public final class ProviderAdminResource {
         Person person = link.person();
         return new Document().with("Subject", person.subject()).with("Name", person.name())
                 .with("DisplayName", person.displayName().orElse(null)).with("Email", person.email().orElse(null))
-                .with("Groups", person.groups().stream().sorted().toList())
+                .with("Groups", Group.names(person.groups()))
                 .with("Account", link.account().orElse(null))
                 .with("Namesake", link.account().isPresent() ? null : links.suggestAccount(link).orElse(null))
                 .with("LinkedBy", link.linkedBy().orElse(null)).with("SignedInAt", link.signedInAt().orElse(null))

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import apidrive.directory.people.provider.Group;
 import apidrive.directory.people.provider.Person;
 
 /** What a provider has said of a person (OpenID Connect Core 1.0 §5.1). */
@@ -39,13 +40,13 @@ public record Claims(Map<String, Object> values, String groupsClaim) {
     }
 
     /** Returns the groups; empty if the claim is missing. */
-    Optional<Set<String>> groups() {
+    Optional<Set<Group>> groups() {
         Object value = values;
         for (String step : values.containsKey(groupsClaim) ? new String[] {groupsClaim} : groupsClaim.split("\\.")) {
             value = value instanceof Map<?, ?> object ? object.get(step) : null;
         }
         return Optional.ofNullable(value).map(found -> (found instanceof Collection<?> all ? all.stream()
-                : Stream.of(found)).filter(String.class::isInstance).map(String.class::cast)
+                : Stream.of(found)).filter(String.class::isInstance).map(name -> Group.named((String) name))
                 .collect(Collectors.toSet()));
     }
 

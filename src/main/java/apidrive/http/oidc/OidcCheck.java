@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.base.secret.Secret;
 import apidrive.directory.people.provider.CheckStep;
+import apidrive.directory.people.provider.Group;
 import apidrive.directory.people.provider.GroupRules;
 import apidrive.directory.people.provider.Person;
 import apidrive.directory.people.provider.Provider;
@@ -68,7 +69,7 @@ public final class OidcCheck {
                                 ? "the provider has not verified the address" : "the provider sends no address")
                                 + ", so the account gets none")),
                 claims.groups().isPresent() ? passed(GROUPS, "the claim '" + claims.groupsClaim() + "' lists "
-                        + (person.groups().isEmpty() ? "none" : String.join(", ", new TreeSet<>(person.groups()))))
+                        + (person.groups().isEmpty() ? "none" : String.join(", ", Group.names(person.groups()))))
                         : warning(GROUPS, "there is no claim '" + claims.groupsClaim() + "'; put this person into a "
                                 + "group, and let the provider send groups. It sent "
                                 + OidcHttp.quote(String.join(", ", new TreeSet<>(claims.values().keySet())))),
@@ -77,7 +78,8 @@ public final class OidcCheck {
 
     private static CheckStep access(Person person, GroupRules rules) {
         if (!rules.admits(person.groups())) {
-            return failed(ACCESS, "this person is refused: the groups lack '" + rules.required().orElseThrow() + "'");
+            return failed(ACCESS,
+                    "this person is refused: the groups lack '" + rules.required().orElseThrow().name() + "'");
         }
         return passed(ACCESS, rules.appoints(person.groups()) ? "this person is an administrator"
                 : "this person can sign in; the groups give no rights of an administrator");

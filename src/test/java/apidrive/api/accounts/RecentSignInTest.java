@@ -47,6 +47,7 @@ class RecentSignInTest {
             PUT    admin/backup-plan                 {"Maker":"dba"}
             PUT    admin/ldap                        {}
             POST   admin/ldap/test                   {}
+            POST   admin/ldap/confirm                {}
             PUT    admin/oidc                        {}
             PUT    admin/providers                   {}
             DELETE admin/providers/oidc              {}

@@ -155,7 +155,8 @@ class AdminAnswersTest {
         done(done, admin.json("PUT", "policy", "DefaultQuota", null));
         done(done, admin.post("master-key/saved"));
         done(done, admin.post("shares/old-links/end"));
-        for (String route : List.of("PUT ldap", "POST ldap/test", "POST ldap/people")) {  // no LDAP server runs here
+        // No LDAP server runs here.
+        for (String route : List.of("PUT ldap", "POST ldap/test", "POST ldap/people", "POST ldap/confirm")) {
             done.add(OpenApi.operation(admin.json(route.split(" ")[0], route.split(" ")[1], "Url", "none").is(400)));
         }
         done(done, admin.get("audit"));

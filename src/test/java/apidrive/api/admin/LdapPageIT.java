@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
 import apidrive.testing.Slapd;
@@ -29,6 +30,7 @@ class LdapPageIT {
             signIn(browser, node);
             browser.signIn(node);
             lockAndUnlock(browser, node);
+            confirmRemoval(browser, node, slapd);
 
             slapd.close();
             browser.show("settings/ldap");
@@ -50,6 +52,21 @@ class LdapPageIT {
         browser.click("Done");
 
         TestClient.of(node).ok("POST", "/api/drive/session", "Name", "ada", "Password", Slapd.PASSWORD);
+    }
+
+    private static void confirmRemoval(AdminBrowser browser, TestNode node, Slapd slapd) {
+        List<String> groups = IntStream.range(0, 11)
+                .mapToObj(number -> slapd.group(Slapd.ROOT, "Project " + number, "uid=ada," + Slapd.ROOT)).toList();
+        TestClient.of(node).ok("POST", "/api/drive/session", "Name", "ada", "Password", Slapd.PASSWORD);
+        groups.forEach(slapd::delete);
+
+        browser.show("settings/ldap");
+        browser.click("Compare now");
+        browser.awaitText("would end 11 of 12 memberships (of ada)");
+        assertThat(browser.layoutProblems(List.of("settings/ldap"), "ldap-stopped")).isEmpty();
+        browser.click("Confirm…");
+        browser.click("Remove access");
+        browser.awaitText("Last comparison");
     }
 
     private static void setUp(AdminBrowser browser, TestNode node, Slapd slapd) {

@@ -62,6 +62,14 @@ public final class LdapResource {
         return new Document().with("NotFound", setup.lookUp(names, actor));
     }
 
+    @POST
+    @Path("confirm")
+    @Consumes(Format.JSON_TYPE)
+    public void confirm(Document body, @Context HttpServletRequest request) {
+        Audit.Actor actor = AccessFilter.recentActor(request);
+        setup.confirm(new Fields(body).only("Removal").required("Removal"), actor);
+    }
+
     private static Fields settings(Document body, String... more) {
         return new Fields(body)
                 .only(Stream.concat(LdapSetup.MEMBERS.stream(), Stream.of(more)).toArray(String[]::new));

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
+import apidrive.directory.people.provider.Group;
+
 /** Counts the people and groups of an LDAP server. Methods throw {@link LdapFailure}. */
 final class Census {
     private static final String RAISE_LIMIT = "Raise the server's size limit for the bind DN, or narrow the filter.";
@@ -55,6 +57,7 @@ final class Census {
 
     /** The groups that the filter finds. */
     static final class Groups {
+        final Set<Group> all = new HashSet<>();
         final Set<String> names = new HashSet<>();
         /** Names that several groups have. */
         final Set<String> ambiguous = new TreeSet<>();
@@ -63,9 +66,9 @@ final class Census {
 
         Groups(LdapServer server, LdapSettings settings) {
             this.settings = settings;
-            this.isComplete = server.listGroups(name -> {
-                if (!names.add(name)) {
-                    ambiguous.add(name);
+            this.isComplete = server.listGroups(group -> {
+                if (all.add(group) && !names.add(group.name())) {
+                    ambiguous.add(group.name());
                 }
             });
         }
@@ -80,11 +83,13 @@ final class Census {
         }
 
         /** Returns a sentence if it is certain that the server has no such group. */
-        Optional<String> lack(String group) {
-            Optional<String> hint =
-                    names.stream().filter(group::equalsIgnoreCase).findAny().map(name -> " Write '" + name + "'.");
-            return Optional.of("The server lists no group '" + group + "'." + hint.orElse(""))
-                    .filter(any -> isComplete && !names.contains(group));
+        Optional<String> lack(Group group) {
+            Optional<String> hint = names.contains(group.name())
+                    ? Optional.of(" A new group has that name. To use it, save the settings again.")
+                    : names.stream().filter(group.name()::equalsIgnoreCase).findAny()
+                            .map(name -> " Write '" + name + "'.");
+            return Optional.of("The server lists no group '" + group.name() + "'." + hint.orElse(""))
+                    .filter(any -> isComplete && !group.isIn(all));
         }
     }
 }

@@ -5,10 +5,12 @@ import static apidrive.directory.people.provider.ProviderKind.LDAP;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.UUID;
 
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -16,94 +18,119 @@ import apidrive.directory.people.provider.Leavers;
 import apidrive.directory.people.provider.Link;
 import apidrive.directory.people.provider.Person;
 import apidrive.directory.people.provider.ProviderAccounts;
+import apidrive.directory.people.provider.ProviderGroups;
 import apidrive.directory.people.provider.ProviderLinks;
 
 /**
- * One run through the linked accounts, in steps. It first updates the people that the server still has. It disables
- * the others at the end, and only if nothing suggests that the server or the settings are wrong. Methods throw
- * {@link LdapFailure}.
+ * One run through the linked accounts, in steps. It first updates the people who lose nothing, and collects the rest
+ * in a {@link Removal}. If that is large, the run stops until an administrator confirms it. It disables people only if
+ * nothing suggests that the server or the settings are wrong. Methods throw {@link LdapFailure}.
  */
 final class Comparison {
     private static final int BATCH = 50;  // accounts in a step
-    private static final int FEW = 3;  // so many people may always leave at once
 
     final LdapProvider provider;
+    private final Database database;
     private final ProviderAccounts accounts;
+    private final ProviderLinks links;
     private final Leavers leavers;
-    private final Iterator<Link> links;
+    private final Iterator<Link> unread;
     private final Set<String> disabled;
     private final int people;
     private final int groups;
-    /** The subjects of the enabled accounts that have lost their person, by the name of the account. */
-    private final TreeMap<String, String> gone = new TreeMap<>();
-    private int stayers;
-    private Optional<String> problem;
+    private final Optional<String> doubt;
+    private final Removal removal = new Removal();
+    private boolean isRemoving;
 
     Comparison(Database database, LdapProvider provider, Instant now) {
+        this.database = database;
         this.provider = provider;
         this.accounts = new ProviderAccounts(database);
+        this.links = new ProviderLinks(database);
         this.leavers = new Leavers(database, provider.stored());
         this.disabled = leavers.disabledAccounts();
-        this.links = new ProviderLinks(database).all(LDAP).iterator();
+        this.unread = links.all(LDAP).iterator();
+        Census.People census;
+        Census.Groups listed;
         try (LdapServer server = provider.connect()) {
-            Census.People census = new Census.People(server, provider.settings(), now);
-            Census.Groups listed = new Census.Groups(server, provider.settings());
-            this.people = census.enabled;
-            this.groups = listed.names.size();
-            this.problem = census.doubt().or(() -> provider.stored().groups().required().flatMap(listed::lack));
+            census = new Census.People(server, provider.settings(), now);
+            listed = new Census.Groups(server, provider.settings());
         }
+        this.people = census.enabled;
+        this.groups = listed.all.size();
+        this.doubt = census.doubt().or(() -> provider.stored().groups().required().flatMap(listed::lack));
+        new ProviderGroups(database).follow(provider.stored(), listed.all, listed.doubt().isEmpty());
     }
 
     /** Handles one batch. Returns the result after the last one. */
     Optional<LdapRun> step(Instant now) {
-        if (links.hasNext()) {
-            follow(now);
-            if (!links.hasNext() && gone.size() > Math.max(FEW, stayers)) {
-                problem = problem.or(() -> Optional.of("More than half of the people seem to have left: "
-                        + LdapCheck.list(gone.keySet()) + ". If that is right, disable them under People."));
-            }
+        if (unread.hasNext()) {
+            compare(now);
             return Optional.empty();
         }
-        for (int count = 0; problem.isEmpty() && !gone.isEmpty(); count++) {
+        if (!isRemoving && removal.question().isPresent() && !LdapRun.isConfirmed(database, removal.id())) {
+            return Optional.of(new LdapRun(now, people, groups, removal.question(), Optional.of(removal.id())));
+        }
+        isRemoving = true;
+        if (!removal.lost.isEmpty()) {
+            endMemberships(now);
+            return Optional.empty();
+        }
+        for (int count = 0; !removal.gone.isEmpty(); count++) {
             if (count == BATCH) {
                 return Optional.empty();
             }
-            leavers.disable(gone.pollFirstEntry().getValue());
+            leavers.disable(removal.gone.pollFirstEntry().getKey());
         }
-        return Optional.of(new LdapRun(now, people, groups, problem));
+        return Optional.of(new LdapRun(now, people, groups, doubt, Optional.empty()));
     }
 
-    private void follow(Instant now) {
+    private void compare(Instant now) {
         List<Link> batch = new ArrayList<>();
-        while (batch.size() < BATCH && links.hasNext()) {
-            batch.add(links.next());
+        while (batch.size() < BATCH && unread.hasNext()) {
+            batch.add(unread.next());
         }
-        List<Person> present = new ArrayList<>();
-        try (LdapServer server = provider.connect()) {  // closed before any statement can wait for a lock
-            for (Link link : batch) {
-                Optional<Person> person = find(server, link, now);
-                person.ifPresent(present::add);
-                link.account().filter(name -> !disabled.contains(name)).ifPresent(name -> count(name, link, person));
+        find(batch, now).forEach((link, found) -> {
+            if (!disabled.contains(link.account().orElseThrow())) {
+                removal.countPerson(link, found.isEmpty() && doubt.isEmpty());
             }
-        }
-        for (Person person : present) {
+            found.ifPresent(person -> removal.countMemberships(link, update(link, person, Set.of())));
+        });
+    }
+
+    /** Asks for the people again, because the first answer may be minutes old. */
+    private void endMemberships(Instant now) {
+        List<String> subjects = removal.lost.keySet().stream().limit(BATCH).toList();
+        find(subjects.stream().flatMap(subject -> links.find(LDAP, subject).stream()).toList(), now)
+                .forEach((link, found) -> found
+                        .ifPresent(person -> update(link, person, removal.lost.get(person.subject()))));
+        subjects.forEach(removal.lost::remove);
+    }
+
+    /** Updates an account unless it would lose other groups than those that it {@code mayLose}; returns the lost. */
+    private Set<UUID> update(Link link, Person person, Set<UUID> mayLose) {
+        Set<UUID> lost = accounts.lostGroups(link, person);
+        if (mayLose.containsAll(lost)) {
             leavers.enable(person.subject());
             accounts.update(provider.stored(), person);
         }
+        return lost;
     }
 
-    private void count(String account, Link link, Optional<Person> person) {
-        if (person.isPresent()) {
-            stayers++;
-        } else {
-            gone.put(account, link.person().subject());
+    /** Skips the links without an account. Closes the connection before any statement can wait for a lock. */
+    private Map<Link, Optional<Person>> find(List<Link> batch, Instant now) {
+        Map<Link, Optional<Person>> found = new LinkedHashMap<>();
+        try (LdapServer server = provider.connect()) {
+            batch.stream().filter(link -> link.account().isPresent())
+                    .forEach(link -> found.put(link, find(server, link, now)));
         }
+        return found;
     }
 
     /** Asks for each person anew, because a list in pages can miss an entry that moves meanwhile. */
     private Optional<Person> find(LdapServer server, Link link, Instant now) {
-        Optional<LdapPerson> found = link.account().flatMap(any -> server.findBySubject(link.person().subject()))
-                .filter(person -> person.isEnabled(now));
+        Optional<LdapPerson> found =
+                server.findBySubject(link.person().subject()).filter(person -> person.isEnabled(now));
         try {
             return found.map(person -> provider.describe(server, person, link.person().groups()))
                     .filter(person -> provider.stored().groups().admits(person.groups()));

@@ -6,6 +6,8 @@ import static apidrive.directory.people.provider.CheckStep.warning;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.wire.LimitedSocket;
 import apidrive.directory.people.provider.CheckStep;
+import apidrive.directory.people.provider.Group;
 import apidrive.directory.people.provider.GroupRules;
 
 /** One test of settings. It takes the steps of a sign-in one by one, and stops at the first that fails. */
@@ -27,12 +30,17 @@ final class LdapCheck implements AutoCloseable {
     interface Throttle extends BiFunction<String, Supplier<Optional<String>>, Optional<String>> {
     }
 
+    /** The steps of a test, and the groups that it has found. */
+    record Result(List<CheckStep> steps, Set<Group> groups) {
+    }
+
     private final LdapProvider provider;
     private final LdapSettings settings;
     private final GroupRules rules;
     private final Throttle throttle;
     private final Instant now;
     private final List<CheckStep> steps = new ArrayList<>();
+    private final Set<Group> listed = new HashSet<>();
     private LimitedSocket socket;
     private LdapServer server;
 
@@ -45,7 +53,7 @@ final class LdapCheck implements AutoCloseable {
     }
 
     /** Runs the test; with a name also for that person, and with a password also the person's bind. */
-    List<CheckStep> run(Optional<String> name, Optional<String> password) {
+    Result run(Optional<String> name, Optional<String> password) {
         step("Address", this::address);
         step("TLS", this::tls);
         step("Bind", this::bind);
@@ -53,7 +61,7 @@ final class LdapCheck implements AutoCloseable {
         step("People", this::people);
         step("Groups", this::groups);
         name.ifPresent(typed -> step("Sign-in", step -> signIn(step, typed, password)));
-        return steps;
+        return new Result(steps, listed);
     }
 
     private void step(String name, Function<String, CheckStep> work) {
@@ -115,15 +123,16 @@ final class LdapCheck implements AutoCloseable {
 
     private CheckStep groups(String step) {
         Census.Groups groups = new Census.Groups(server, settings);
-        List<String> decisive = Stream.of(rules.required(), rules.administrators()).flatMap(Optional::stream).toList();
+        listed.addAll(groups.all);
+        List<Group> decisive = Stream.of(rules.required(), rules.administrators()).flatMap(Optional::stream).toList();
         Optional<String> lack = decisive.stream().map(groups::lack).flatMap(Optional::stream).findFirst();
         if (lack.isPresent()) {
             return failed(step, groups.doubt().orElse(lack.get()));
         }
         if (!groups.ambiguous.isEmpty()) {
-            String sentence = "Several groups have the same name, and would count as one: " + list(groups.ambiguous)
+            String sentence = "Several groups have the same name: " + list(groups.ambiguous)
                     + ". Narrow the base or the filter of groups.";
-            return decisive.stream().anyMatch(groups.ambiguous::contains) ? failed(step, sentence)
+            return decisive.stream().map(Group::name).anyMatch(groups.ambiguous::contains) ? failed(step, sentence)
                     : warning(step, sentence);
         }
         return groups.doubt().map(doubt -> warning(step, doubt)).orElseGet(() -> passed(step,
@@ -146,14 +155,14 @@ final class LdapCheck implements AutoCloseable {
         if (refusal.isPresent()) {
             return failed(step, "The server refuses the password of " + dn + ": " + refusal.get());
         }
-        Set<String> groups = server.groupsOf(person);
+        Set<Group> groups = server.groupsOf(person);
         if (!rules.admits(groups)) {
             return failed(step,
-                    "The account " + dn + " is not in the group '" + rules.required().orElseThrow() + "'.");
+                    "The account " + dn + " is not in the group '" + rules.required().orElseThrow().name() + "'.");
         }
         return passed(step, "The account " + dn + " can sign in"
                 + (rules.appoints(groups) ? " as an administrator" : "") + ". Groups: "
-                + (groups.isEmpty() ? "none" : list(groups)) + "."
+                + (groups.isEmpty() ? "none" : list(Group.names(groups))) + "."
                 + (password.isEmpty() ? " The password was not tested." : ""));
     }
 
@@ -162,7 +171,7 @@ final class LdapCheck implements AutoCloseable {
     }
 
     /** Returns the first names in alphabetical order, and the number of the others. */
-    static String list(Set<String> names) {
+    static String list(Collection<String> names) {
         return names.stream().sorted().limit(MAX_LISTED).collect(Collectors.joining(", "))
                 + (names.size() > MAX_LISTED ? " and " + (names.size() - MAX_LISTED) + " more" : "");
     }

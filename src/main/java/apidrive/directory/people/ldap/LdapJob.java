@@ -58,7 +58,7 @@ public final class LdapJob implements Job {
             }
             return report(result.get());
         } catch (LdapFailure e) {
-            return report(new LdapRun(now, 0, 0, Optional.of(e.getMessage())));
+            return report(new LdapRun(now, 0, 0, Optional.of(e.getMessage()), Optional.empty()));
         }
     }
 

@@ -3,6 +3,7 @@ package apidrive.directory.people.ldap;
 import java.util.HashSet;
 import java.util.Set;
 
+import apidrive.directory.people.provider.Group;
 import apidrive.directory.people.provider.Person;
 import apidrive.directory.people.provider.Provider;
 
@@ -21,8 +22,8 @@ record LdapProvider(Provider stored, LdapSettings settings) {
      * Returns what the server says of a person. If it shows no group at all, the person keeps the {@code earlier}
      * ones: the bind DN has probably lost a right, and members who are removed lose their roles for good.
      */
-    Person describe(LdapServer server, LdapPerson person, Set<String> earlier) {
-        Set<String> groups = server.groupsOf(person);
+    Person describe(LdapServer server, LdapPerson person, Set<Group> earlier) {
+        Set<Group> groups = server.groupsOf(person);
         return new Person(stored.issuer(), person.subject(), person.name(), person.displayName(), person.email(),
                 groups.isEmpty() && !earlier.isEmpty() && !hasGroups(server) ? earlier : groups);
     }
@@ -34,8 +35,8 @@ record LdapProvider(Provider stored, LdapSettings settings) {
     }
 
     private static boolean hasGroups(LdapServer server) {
-        Set<String> names = new HashSet<>();
-        server.listGroups(names::add);
-        return !names.isEmpty();
+        Set<Group> groups = new HashSet<>();
+        server.listGroups(groups::add);
+        return !groups.isEmpty();
     }
 }

@@ -2,10 +2,10 @@ package apidrive.directory.people.ldap;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.naming.ldap.LdapName;
@@ -13,6 +13,7 @@ import javax.naming.ldap.LdapName;
 import apidrive.common.text.LowerCase;
 import apidrive.directory.people.ldap.LdapConnection.Budget;
 import apidrive.directory.people.ldap.LdapConnection.Query;
+import apidrive.directory.people.provider.Group;
 
 /** The people and groups of an LDAP server, as the bind DN sees them. Methods throw {@link LdapFailure}. */
 final class LdapServer implements AutoCloseable {
@@ -75,19 +76,19 @@ final class LdapServer implements AutoCloseable {
                 .map(name -> new LdapPerson(subject, name, entry)));
     }
 
-    /** Passes on the name of every group. Returns false if the server has cut the list. */
-    boolean listGroups(Consumer<String> receiver) {
-        return searchGroups(settings.groupFilter, WHOLE_LIST, receiver);
+    /** Passes on every group. Returns false if the server has cut the list. */
+    boolean listGroups(Consumer<Group> receiver) {
+        return searchGroups(settings.groupFilter, List.of(), WHOLE_LIST, entry -> group(entry).ifPresent(receiver));
     }
 
-    /** Returns the names of all groups of a person. */
-    Set<String> groupsOf(LdapPerson person) {
-        Set<String> names = new TreeSet<>();
-        if (!searchGroups(Filters.both(settings.groupFilter, settings.dialect.hasMember(person.entry())),
-                ONE_PERSON, names::add)) {
+    /** Returns all groups of a person. */
+    Set<Group> groupsOf(LdapPerson person) {
+        Set<Group> groups = new HashSet<>();
+        if (!searchGroups(Filters.both(settings.groupFilter, settings.dialect.hasMember(person.entry())), List.of(),
+                ONE_PERSON, entry -> group(entry).ifPresent(groups::add))) {
             throw new LdapFailure("The server lists only some of the groups of " + person.name() + ".");
         }
-        return names;
+        return groups;
     }
 
     /** Binds as the person, on a connection of its own. Returns the server's reason if it refuses. */
@@ -100,10 +101,17 @@ final class LdapServer implements AutoCloseable {
         }
     }
 
-    private boolean searchGroups(String filter, Budget budget, Consumer<String> receiver) {
-        String attribute = settings.dialect.groupNameAttribute;
-        return connection.search(new Query(settings.groupBase, filter, List.of(attribute), MAX_GROUPS), budget,
-                group -> group.text(attribute).filter(name -> name.length() <= MAX_NAME).ifPresent(receiver));
+    private boolean searchGroups(String filter, List<String> more, Budget budget, Consumer<LdapEntry> receiver) {
+        List<String> attributes = new ArrayList<>(more);
+        attributes.addAll(List.of(settings.dialect.idAttribute, settings.dialect.groupNameAttribute));
+        return connection.search(new Query(settings.groupBase, filter, attributes, MAX_GROUPS), budget, receiver);
+    }
+
+    /** A group whose id the server hides is known by its name. */
+    private Optional<Group> group(LdapEntry entry) {
+        return entry.text(settings.dialect.groupNameAttribute).filter(name -> name.length() <= MAX_NAME)
+                .map(name -> new Group(settings.dialect.subject(entry).filter(id -> id.length() <= MAX_NAME)
+                        .orElse(name), name));
     }
 
     private List<LdapPerson> find(String filter) {

@@ -67,17 +67,23 @@ public final class LdapSetup {
         LdapProvider provider = parse(body);
         database.run(connection -> Audit.recordSuccess(connection, actor, "test-provider", LDAP.text() + " "
                 + provider.settings().address.host() + " " + provider.settings().bindDn + " " + name.orElse("")));
-        return check(provider, name, password, actor);
+        return check(provider, name, password, actor).steps();
     }
 
     /** Stores settings if they pass the test, because wrong ones could lock everybody out. Throws LOCKED_OUT. */
     public void save(Document body, Audit.Actor actor) {
         LdapProvider provider = parse(body);
-        List<CheckStep> steps = check(provider, Optional.empty(), Optional.empty(), actor);
+        LdapCheck.Result result = check(provider, Optional.empty(), Optional.empty(), actor);
+        List<CheckStep> steps = result.steps();
         if (!CheckStep.havePassed(steps)) {
             throw MALFORMED.because("the settings fail the test. " + steps.get(steps.size() - 1).detail());
         }
-        providers.save(provider.stored(), actor);
+        providers.save(provider.stored().following(result.groups()), actor);
+    }
+
+    /** Lets the next run of the job make the removal at which the last one has stopped. Throws NOT_FOUND. */
+    public void confirm(String removal, Audit.Actor actor) {
+        LdapRun.confirm(database, removal, actor);
     }
 
     /**
@@ -116,7 +122,7 @@ public final class LdapSetup {
         }
     }
 
-    private List<CheckStep> check(LdapProvider provider, Optional<String> name, Optional<String> password,
+    private LdapCheck.Result check(LdapProvider provider, Optional<String> name, Optional<String> password,
             Audit.Actor actor) {
         return bulkhead.run(() -> {
             try (LdapCheck check = new LdapCheck(provider, (who, attempt) -> throttled(who, attempt, actor),

@@ -12,6 +12,7 @@ import apidrive.common.batch.Bulkhead;
 import apidrive.common.sql.Database;
 import apidrive.directory.base.identity.Account;
 import apidrive.directory.people.account.Accounts;
+import apidrive.directory.people.provider.Group;
 import apidrive.directory.people.provider.Link;
 import apidrive.directory.people.provider.Person;
 import apidrive.directory.people.provider.ProviderAccounts;
@@ -60,7 +61,7 @@ public final class LdapSignIn implements PasswordSource {
                     || server.refusal(found.get(0), password).isPresent()) {
                 return Optional.empty();
             }
-            Set<String> earlier = link.or(() -> links.find(LDAP, found.get(0).subject()))
+            Set<Group> earlier = link.or(() -> links.find(LDAP, found.get(0).subject()))
                     .map(known -> known.person().groups()).orElse(Set.of());
             return Optional.of(provider.describe(server, found.get(0), earlier));
         } catch (LdapFailure e) {

@@ -1,6 +1,7 @@
 package apidrive.directory.people.provider;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
+import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.toSet;
 
 import java.sql.Array;
@@ -10,7 +11,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 
 import apidrive.common.sql.Sql;
@@ -28,16 +28,14 @@ import apidrive.directory.people.signin.ExternalSignIn;
 record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) {
     /** The actor in the audit log. No account can have this name. */
     static final String ACTOR = "single sign-on";
-    /** Rows of {@code provider_group} for each provider. */
-    static final int MAX_GROUPS = 10_000;
     private static final int MAX_WAITING = 1_000;  // people who never had an account; the oldest make room
     private static final int MAX_LINKS = 100_000;  // as many as registration allows
 
     private static final String STORE = """
-            INSERT INTO directory.provider_link (kind, issuer, subject, name, display_name, email, groups)
-            VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (kind, issuer, subject) DO UPDATE
+            INSERT INTO directory.provider_link (kind, issuer, subject, name, display_name, email, groups, group_ids)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (kind, issuer, subject) DO UPDATE
                SET name = excluded.name, display_name = excluded.display_name, email = excluded.email,
-                   groups = excluded.groups, seen_at = now()""";
+                   groups = excluded.groups, group_ids = excluded.group_ids, seen_at = now()""";
     private static final String DELETE_SURPLUS = """
             DELETE FROM directory.provider_link WHERE (kind, issuer, subject) IN (
                 SELECT kind, issuer, subject FROM directory.provider_link
@@ -51,16 +49,13 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     private static final String SET_GIVEN = """
             UPDATE directory.provider_link SET memberships = ?, made_administrator = ?
              WHERE kind = ? AND account = ?""";
-    private static final String KNOWN = "SELECT name FROM directory.provider_group WHERE kind = ? AND name = ANY (?)";
-    private static final String COUNT_GROUPS = "SELECT count(*) FROM directory.provider_group WHERE kind = ?";
-    private static final String MAP = "INSERT INTO directory.provider_group (kind, name, group_id) VALUES (?, ?, ?)";
     private static final String MAPPED = """
-            SELECT DISTINCT team.account, team.name, space, member IS NOT NULL, EXISTS (
+            SELECT team.account, team.name, space, member IS NOT NULL, EXISTS (
                        SELECT FROM directory.provider_link WHERE account = me.id AND team.account = ANY (memberships))
-              FROM (SELECT ?::uuid) AS me (id) CROSS JOIN directory.provider_group AS mapped
-              JOIN directory.account AS team ON team.account = mapped.group_id JOIN directory.space USING (account)
+              FROM (SELECT ?::uuid) AS me (id) CROSS JOIN directory.account AS team
+              JOIN directory.space USING (account)
               LEFT JOIN directory.membership ON (member, membership.group_id) = (me.id, team.account)
-             WHERE mapped.kind = ? AND mapped.name = ANY (?) ORDER BY 2""";
+             WHERE team.account = ANY (?) ORDER BY 2""";
     /** A membership stays while the other provider gives it too. */
     private static final String LOST = """
             SELECT name FROM directory.account AS team WHERE account = ANY (?) AND account <> ALL (?) AND NOT EXISTS (
@@ -81,7 +76,9 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     /** Stores what the provider says of a person, and returns the link. */
     Link store(Person person) throws SQLException {
         Sql.run(connection, STORE, kind(), provider.issuer(), person.subject(), person.name(),
-                person.displayName().orElse(null), person.email().orElse(null), array("text", person.groups()));
+                person.displayName().orElse(null), person.email().orElse(null),
+                Sql.array(connection, "text", person.groups(), Group::name),
+                Sql.array(connection, "text", person.groups(), Group::id));
         Sql.run(connection, DELETE_SURPLUS, kind(), MAX_WAITING);
         return Link.find(connection, provider.kind(), person.subject()).orElseThrow();
     }
@@ -112,7 +109,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     Account follow(Link link) throws SQLException {
         Account account = Accounts.get(connection, link.account().orElseThrow());
         Person person = link.person();
-        Set<String> groups = groupsOf(person);
+        Set<Group> groups = groupsOf(person);
         createGroups(groups);
         Set<UUID> memberships = followGroups(account, groups, link.given(), Set.of());
         boolean madeAdministrator = followAdministrators(account, groups, link.given());
@@ -131,38 +128,33 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
                 given.groups())), given.isAdministrator(), kind(), account.id());
     }
 
-    private Set<String> groupsOf(Person person) {
+    private Set<Group> groupsOf(Person person) {
         return provider.groups().admits(person.groups()) ? person.groups() : Set.of();
     }
 
-    /** Skips a group whose name is in use: only an administrator gives a provider's people an existing group. */
-    private void createGroups(Set<String> groups) throws SQLException {
-        Set<String> unknown = new TreeSet<>(groups);
-        Sql.each(connection, KNOWN, row -> unknown.remove(row.getString(1)), kind(), array("text", groups));
-        for (String group : unknown) {
-            Optional<String> name = Names.ofGroup(group).filter(any -> provider.groups().creates(group));
-            if (name.isPresent() && AccountNames.isFree(connection, name.get()) && hasRoomForGroup()) {
-                Sql.run(connection, MAP, kind(), group, createGroup(name.get(), group).id());
+    private void createGroups(Set<Group> groups) throws SQLException {
+        for (Group group : mappings().undecided(groups).stream().sorted(comparing(Group::name)).toList()) {
+            if (provider.groups().creates(group) && !Names.isId(group.name()) && !hasLocalNamesake(group)
+                    && mappings().haveRoom()) {
+                mappings().add(group, Accounts.create(connection, new Accounts.Draft(
+                        Accounts.freeName(connection, group.name()), Optional.of(Names.displayName(group.name())),
+                        true, false, Optional.empty()), actor).id());
             }
         }
     }
 
-    boolean hasRoomForGroup() throws SQLException {
-        return Sql.first(connection, COUNT_GROUPS, row -> row.getLong(1), kind()).orElseThrow() < MAX_GROUPS;
-    }
-
-    private Account createGroup(String name, String group) throws SQLException {
-        Optional<String> label =
-                Optional.of(group.replaceFirst("^/", "")).filter(text -> Person.isText(text, Account.MAX_LABEL));
-        return Accounts.create(connection, new Accounts.Draft(name, label, true, false, Optional.empty()), actor);
+    /** An administrator then decides whether the provider's people join the group that exists, or a new one. */
+    private boolean hasLocalNamesake(Group group) throws SQLException {
+        Optional<String> name = AccountNames.derive(group.name());
+        return name.isPresent() && !AccountNames.isFree(connection, name.get()) && !mappings().hasTarget(name.get());
     }
 
     /** Returns the groups that the provider has given; a membership that was made by hand is none of them. */
-    private Set<UUID> followGroups(Account account, Set<String> groups, Link.Given given, Set<UUID> skipped)
+    private Set<UUID> followGroups(Account account, Set<Group> groups, Link.Given given, Set<UUID> skipped)
             throws SQLException {
         List<Mapped> mapped = Sql.rows(connection, MAPPED, row -> new Mapped(row.getObject(1, UUID.class),
-                row.getString(2), row.getInt(3), row.getBoolean(4), row.getBoolean(5)), account.id(), kind(),
-                array("text", groups));
+                row.getString(2), row.getInt(3), row.getBoolean(4), row.getBoolean(5)), account.id(),
+                array("uuid", mappings().targets(groups)));
         for (String lost : Sql.rows(connection, LOST, row -> row.getString(1), array("uuid", given.groups()),
                 Sql.array(connection, "uuid", mapped, Mapped::id), account.id(), kind())) {
             Members.set(connection, lost, account.name(), Optional.empty(), actor);
@@ -178,7 +170,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     }
 
     /** Returns whether the account has its rights from the provider. The last administrator of a drive stays one. */
-    private boolean followAdministrators(Account account, Set<String> groups, Link.Given given) throws SQLException {
+    private boolean followAdministrators(Account account, Set<Group> groups, Link.Given given) throws SQLException {
         if (provider.groups().appoints(groups)) {
             if (!account.isAdministrator() && !provider.isOff()) {
                 Accounts.setAdministrator(connection, account.name(), true, actor);
@@ -200,6 +192,10 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
 
     private boolean isAppointedByOther(Account account) throws SQLException {
         return Sql.exists(connection, APPOINTED_BY_OTHER, account.id(), kind());
+    }
+
+    private Mappings mappings() {
+        return new Mappings(connection, provider.kind());
     }
 
     private String kind() {

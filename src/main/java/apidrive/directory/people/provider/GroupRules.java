@@ -3,6 +3,7 @@ package apidrive.directory.people.provider;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.wire.Document;
@@ -15,7 +16,7 @@ import apidrive.common.wire.Document;
  * @param createsGroups  whether a sign-in creates a group of the drive for each new group of the person
  * @param prefix         only groups whose names begin with this text are created
  */
-public record GroupRules(Optional<String> required, Optional<String> administrators, boolean createsGroups,
+public record GroupRules(Optional<Group> required, Optional<Group> administrators, boolean createsGroups,
         String prefix) {
     public static final String REQUIRED = "RequiredGroup";
     public static final String ADMINISTRATORS = "AdministratorGroup";
@@ -26,29 +27,36 @@ public record GroupRules(Optional<String> required, Optional<String> administrat
     public static GroupRules of(Document body) {
         boolean createsGroups = body.get(CREATES_GROUPS).isEmpty() || body.get(CREATES_GROUPS, Boolean.class)
                 .orElseThrow(() -> MALFORMED.because(CREATES_GROUPS + " must be true or false"));
-        return new GroupRules(name(body, REQUIRED), name(body, ADMINISTRATORS), createsGroups,
-                name(body, PREFIX).orElse(""));
+        return new GroupRules(name(body, REQUIRED).map(Group::named), name(body, ADMINISTRATORS).map(Group::named),
+                createsGroups, name(body, PREFIX).orElse(""));
     }
 
     /** Adds the rules to a document, and returns it. */
     public Document addTo(Document document) {
-        return document.with(REQUIRED, required.orElse(null)).with(ADMINISTRATORS, administrators.orElse(null))
+        return document.with(REQUIRED, required.map(Group::name).orElse(null))
+                .with(ADMINISTRATORS, administrators.map(Group::name).orElse(null))
                 .with(CREATES_GROUPS, createsGroups).with(PREFIX, prefix);
     }
 
+    /** Returns the rules with the ids and names that their groups have in a list of the provider's groups. */
+    public GroupRules following(Collection<Group> listed) {
+        return new GroupRules(required.map(group -> group.asIn(listed)),
+                administrators.map(group -> group.asIn(listed)), createsGroups, prefix);
+    }
+
     /** Whether a person with these groups may sign in. An administrator always may. */
-    public boolean admits(Collection<String> groups) {
-        return required.map(groups::contains).orElse(true) || appoints(groups);
+    public boolean admits(Collection<Group> groups) {
+        return required.map(group -> group.isIn(groups)).orElse(true) || appoints(groups);
     }
 
     /** Whether a person with these groups is an administrator. */
-    public boolean appoints(Collection<String> groups) {
-        return administrators.filter(groups::contains).isPresent();
+    public boolean appoints(Collection<Group> groups) {
+        return administrators.filter(group -> group.isIn(groups)).isPresent();
     }
 
     /** Whether a sign-in creates this group. The group of the administrators needs no folder. */
-    boolean creates(String group) {
-        return createsGroups && group.startsWith(prefix) && !administrators.equals(Optional.of(group));
+    boolean creates(Group group) {
+        return createsGroups && group.name().startsWith(prefix) && !appoints(List.of(group));
     }
 
     private static Optional<String> name(Document body, String member) {

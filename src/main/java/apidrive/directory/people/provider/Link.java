@@ -1,15 +1,19 @@
 package apidrive.directory.people.provider;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import com.google.common.collect.Streams;
 
 /**
  * A person of a provider, with the account that is linked to it.
@@ -43,11 +47,17 @@ public record Link(ProviderKind kind, Person person, Optional<String> account, O
     static Link of(ResultSet row) throws SQLException {
         Person person = new Person(row.getString("issuer"), row.getString("subject"), row.getString("name"),
                 Optional.ofNullable(row.getString("display_name")), Optional.ofNullable(row.getString("email")),
-                Set.copyOf(Sql.list(row, "groups", String.class)));
+                groups(row));
         return new Link(ProviderKind.parse(row.getString("kind")), person,
                 Optional.ofNullable(row.getString("account_name")), Optional.ofNullable(row.getString("linked_by")),
                 Instants.nullable(row, "signed_in_at"), row.getBoolean("is_paused"),
                 new Given(Set.copyOf(Sql.list(row, "memberships", UUID.class)), row.getBoolean("made_administrator")));
+    }
+
+    private static Set<Group> groups(ResultSet row) throws SQLException {
+        List<String> names = Sql.list(row, "groups", String.class);
+        List<String> ids = Sql.list(row, "group_ids", String.class);
+        return Streams.zip((ids.isEmpty() ? names : ids).stream(), names.stream(), Group::new).collect(toSet());
     }
 
     static boolean hasOtherAdministrator(Connection connection, String account) throws SQLException {

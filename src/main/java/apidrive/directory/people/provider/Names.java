@@ -2,12 +2,13 @@ package apidrive.directory.people.provider;
 
 import static apidrive.directory.people.account.AccountNames.derive;
 
-import java.util.Optional;
 import java.util.regex.Pattern;
+
+import apidrive.directory.base.identity.Account;
 
 /** Derives the names of accounts and groups from those that a provider has. */
 final class Names {
-    /** Entra ID sends groups as GUIDs or SIDs. A group cannot be renamed, so it must not get such a name. */
+    /** Entra ID sends groups as GUIDs or SIDs. People could not tell such groups apart. */
     private static final Pattern ID =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|S-1(-\\d+){2,15}");
 
@@ -20,8 +21,14 @@ final class Names {
                 derive(address.split("@", 2)[0]))).orElse("user");
     }
 
-    /** Returns {@code sales-europe} for {@code /Sales/Europe}; empty for an id. */
-    static Optional<String> ofGroup(String group) {
-        return ID.matcher(group).matches() ? Optional.empty() : derive(group);
+    /** Whether the name of a group is an id. */
+    static boolean isId(String group) {
+        return ID.matcher(group).matches();
+    }
+
+    /** Returns {@code Sales/Europe} for {@code /Sales/Europe}, cut to the length of a display name. */
+    static String displayName(String group) {
+        String name = group.replaceFirst("^/(?=\\S)", "").strip();
+        return name.substring(0, Math.min(name.length(), Account.MAX_LABEL));
     }
 }

@@ -14,12 +14,12 @@ import apidrive.directory.base.identity.Account;
  *
  * @param subject the id of the person at the issuer, 1 to 255 characters; it never changes, and is never reused
  * @param name    the user name, from which the name of a new account is derived
- * @param groups  all groups of the person, by name or id
+ * @param groups  all groups of the person, also those that contain them
  */
 public record Person(String issuer, String subject, String name, Optional<String> displayName, Optional<String> email,
-        Set<String> groups) {
+        Set<Group> groups) {
     static final int MAX_TEXT = 255;  // the limit of a subject (OpenID Connect Core 1.0 §2)
-    private static final int MAX_GROUPS = 1_000;  // about the limit of Active Directory
+    public static final int MAX_GROUPS = 1_000;  // about the limit of Active Directory
 
     public Person {
         if (!isText(subject, MAX_TEXT)) {
@@ -31,7 +31,11 @@ public record Person(String issuer, String subject, String name, Optional<String
         name = isText(name, MAX_TEXT) ? name : subject;
         displayName = displayName.map(String::strip).filter(text -> isText(text, Account.MAX_LABEL));
         email = email.flatMap(Account::parseEmail);
-        groups = groups.stream().filter(text -> isText(text, MAX_TEXT)).collect(Collectors.toUnmodifiableSet());
+        groups = groups.stream().filter(Person::canStore).collect(Collectors.toUnmodifiableSet());
+    }
+
+    static boolean canStore(Group group) {
+        return isText(group.id(), MAX_TEXT) && isText(group.name(), MAX_TEXT);
     }
 
     /** Whether a text has 1 to {@code max} characters, and no control characters. */

@@ -2,6 +2,7 @@ package apidrive.directory.people.provider;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
+import java.util.Collection;
 import java.util.Optional;
 
 import apidrive.common.wire.Document;
@@ -27,6 +28,11 @@ public record Provider(ProviderKind kind, String name, String issuer, Document s
         if (!Person.isText(issuer, MAX_ISSUER)) {
             throw MALFORMED.because("an issuer has 1 to " + MAX_ISSUER + " characters");
         }
+    }
+
+    /** Returns the provider with rules that are {@link GroupRules#following following} a list of its groups. */
+    public Provider following(Collection<Group> listed) {
+        return new Provider(kind, name, issuer, settings, secret, groups.following(listed));
     }
 
     /** Identifies the server that vouches for people. Links outlast a change of it, unless the issuer changes too. */

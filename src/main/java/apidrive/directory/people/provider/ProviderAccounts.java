@@ -5,6 +5,8 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
@@ -14,6 +16,7 @@ import apidrive.directory.base.right.Subjects;
 import apidrive.directory.people.account.Accounts;
 import apidrive.directory.people.credential.Sessions;
 import apidrive.directory.people.signin.ExternalSignIn;
+import com.google.common.collect.Sets;
 
 /** Turns the people whom a provider has authenticated into accounts. Thread-safe. */
 public final class ProviderAccounts {
@@ -64,7 +67,7 @@ public final class ProviderAccounts {
         }
         if (!provider.groups().admits(person.groups())) {
             update(provider, person);
-            throw FORBIDDEN.because("only members of the group '" + provider.groups().required().orElseThrow()
+            throw FORBIDDEN.because("only members of the group '" + provider.groups().required().orElseThrow().name()
                     + "' can use this drive; ask an administrator");
         }
         Account account = database.inTransaction(connection -> admit(connection,
@@ -120,6 +123,12 @@ public final class ProviderAccounts {
                 follower.follow(follower.store(person));
             }
         });
+    }
+
+    /** Returns the ids of the groups of the drive that a link has given, and that these facts would take away. */
+    public Set<UUID> lostGroups(Link link, Person person) {
+        return Sets.difference(link.given().groups(), Set.copyOf(
+                database.autocommit(connection -> new Mappings(connection, link.kind()).targets(person.groups()))));
     }
 
     static Optional<String> suggestAccount(Connection connection, Link link) throws SQLException {

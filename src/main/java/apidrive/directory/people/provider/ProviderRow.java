@@ -28,6 +28,10 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, Gro
                AND NOT EXISTS (SELECT FROM directory.credential WHERE account = session.account AND kind = 'password')
                AND NOT EXISTS (SELECT FROM directory.provider_link
                                 WHERE account = session.account AND kind <> session.provider)""";
+    private static final String SET_GROUPS = """
+            UPDATE directory.provider
+               SET required_group_id = ?, required_group = ?, administrator_group_id = ?, administrator_group = ?
+             WHERE id = ?""";
     private static final String IS_ONLY_WAY_IN = "SELECT FROM directory.provider WHERE id = ? AND is_only_way_in";
 
     static Optional<ProviderRow> find(Connection connection, ProviderKind kind) throws SQLException {
@@ -56,7 +60,12 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, Gro
         if (link.flatMap(Link::account).isPresent()) {
             Accounts.lock(connection, link.get().account().get());
         }
-        return Optional.of(lockActive(connection, asked.kind(), person.issuer()))
+        return lockActive(connection, asked, person.issuer());
+    }
+
+    /** Locks the provider whose server has just answered. Throws FORBIDDEN if it is off, or has another server. */
+    static ProviderRow lockActive(Connection connection, Provider asked, String issuer) throws SQLException {
+        return Optional.of(lockActive(connection, asked.kind(), issuer))
                 .filter(row -> row.server.equals(asked.server())).orElseThrow(ProviderRow::changed);
     }
 
@@ -65,9 +74,20 @@ record ProviderRow(UUID id, ProviderKind kind, String issuer, String server, Gro
     }
 
     static GroupRules groups(ResultSet row) throws SQLException {
-        return new GroupRules(Optional.ofNullable(row.getString("required_group")),
-                Optional.ofNullable(row.getString("administrator_group")), row.getBoolean("creates_groups"),
-                row.getString("group_prefix"));
+        return new GroupRules(group(row, "required_group"), group(row, "administrator_group"),
+                row.getBoolean("creates_groups"), row.getString("group_prefix"));
+    }
+
+    private static Optional<Group> group(ResultSet row, String column) throws SQLException {
+        Optional<String> id = Optional.ofNullable(row.getString(column + "_id"));
+        return Optional.ofNullable(row.getString(column)).map(name -> new Group(id.orElse(name), name));
+    }
+
+    /** Stores the required group and that of the administrators. */
+    void storeGroups(Connection connection, GroupRules rules) throws SQLException {
+        Sql.run(connection, SET_GROUPS, rules.required().map(Group::id).orElse(null),
+                rules.required().map(Group::name).orElse(null), rules.administrators().map(Group::id).orElse(null),
+                rules.administrators().map(Group::name).orElse(null), id);
     }
 
     /** Records a change that could give access, for the review and in the audit log. */

@@ -16,13 +16,11 @@ public final class Providers {
     private static final String FIND = "SELECT * FROM directory.provider WHERE kind = ?";
     private static final String FIND_ACTIVE = FIND + " AND NOT is_off";
     private static final String SAVE = """
-            INSERT INTO directory.provider (kind, name, issuer, settings, secret, required_group, administrator_group,
-                                            creates_groups, group_prefix, server)
-            VALUES (?, ?, ?, ?::jsonb, ?, ?, ?, ?, ?, ?)
+            INSERT INTO directory.provider (kind, name, issuer, settings, secret, creates_groups, group_prefix, server)
+            VALUES (?, ?, ?, ?::jsonb, ?, ?, ?, ?)
                 ON CONFLICT (kind) DO UPDATE
                SET name = excluded.name, issuer = excluded.issuer, settings = excluded.settings,
-                   secret = excluded.secret, required_group = excluded.required_group,
-                   administrator_group = excluded.administrator_group, creates_groups = excluded.creates_groups,
+                   secret = excluded.secret, creates_groups = excluded.creates_groups,
                    group_prefix = excluded.group_prefix, server = excluded.server, is_off = false,
                    is_only_way_in = provider.is_only_way_in AND NOT provider.is_off""";
     private static final String TURN_OFF = "UPDATE directory.provider SET is_off = true WHERE kind = ?";
@@ -58,14 +56,16 @@ public final class Providers {
             if (old.isPresent() && !old.get().issuer().equals(provider.issuer())) {
                 old.get().requireOtherWayFor(connection, actor, "another issuer");
             }
-            if (old.isPresent() && !old.get().groups().required().equals(groups.required())) {
+            if (old.isPresent() && !old.get().groups().required().map(Group::name)
+                    .equals(groups.required().map(Group::name))) {
                 old.get().requireOtherWaysOpen(connection, "another required group");
             }
             Sql.run(connection, SAVE, provider.kind().text(), provider.name(), provider.issuer(),
                     Format.toJson(provider.settings()), provider.secret().map(masterKey::encrypt).orElse(null),
-                    groups.required().orElse(null), groups.administrators().orElse(null), groups.createsGroups(),
-                    groups.prefix(), provider.server());
-            ProviderRow.lock(connection, provider.kind()).recordChange(connection, actor, "set-provider",
+                    groups.createsGroups(), groups.prefix(), provider.server());
+            ProviderRow saved = ProviderRow.lock(connection, provider.kind());
+            saved.storeGroups(connection, groups);
+            saved.recordChange(connection, actor, "set-provider",
                     provider.issuer() + " " + Format.toJson(groups.addTo(new Document())) + " "
                             + Format.toJson(provider.settings()));
         });

@@ -6,6 +6,9 @@
  * an administrator then follow the provider. Administrators link existing accounts with {@link ProviderLinks}, map
  * groups with {@link ProviderGroups}, and close all other ways in with {@link SignInRules}.
  *
+ * <p>A {@link Group} is known by its id wherever the provider has one, so a rename changes only a name, and a name
+ * that is used again inherits nothing.
+ *
  * <p>Linking by an equal name or e-mail address was rejected: at many providers people choose these themselves, and a
  * new employee gets the address of a former one.
  */

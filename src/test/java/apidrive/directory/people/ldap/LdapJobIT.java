@@ -4,15 +4,8 @@ import static apidrive.testing.TestAccounts.appPassword;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 
-import apidrive.directory.people.provider.Person;
-import apidrive.directory.people.provider.Provider;
-import apidrive.directory.people.provider.ProviderAccounts;
-import apidrive.directory.people.provider.ProviderKind;
-import apidrive.directory.people.provider.Providers;
 import apidrive.testing.Slapd;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.Test;
@@ -83,9 +76,11 @@ class LdapJobIT extends Company {
         assertThat(account("legal").members()).containsExactly("emma");
         assertThat(account("finn").isDisabled()).isTrue();
 
-        slapd.rename(staff, "cn=renamed");
-        assertThat(runJob().text("Problem")).get().asString().contains("no group 'staff'");
+        slapd.delete(staff);
+        slapd.group(base, "staff", finn);
+        assertThat(runJob().text("Problem")).get().asString().contains("no group 'staff'", "save the settings again");
         assertThat(account("emma").isDisabled()).isFalse();
+        assertThat(account("finn").isDisabled()).isTrue();
     }
 
     @Test
@@ -134,19 +129,67 @@ class LdapJobIT extends Company {
     }
 
     @Test
-    void disables_nobody_if_most_people_seem_to_have_left() {
-        slapd.person(base, "stays");
-        save();
-        browser("stays");
-        Provider provider = new Providers(database, masterKey).find(ProviderKind.LDAP).orElseThrow();
-        List.of("gone0", "gone1", "gone2", "gone3").forEach(name -> new ProviderAccounts(database).admit(provider,
-                new Person(provider.issuer(), name, name, Optional.empty(), Optional.empty(), Set.of()), null));
+    void a_large_removal_of_people_waits_for_a_confirmation_that_covers_no_others() {
+        List<String> people = hire("temp", 13);
+        people.subList(0, 11).forEach(slapd::delete);
 
-        assertThat(runJob().text("Problem")).get().asString().contains("gone0, gone1, gone2, gone3");
-        assertThat(account("gone3").isDisabled()).isFalse();
+        String first = runJob().text("Removal").orElseThrow();
+        assertThat(LdapRun.check(database).toString()).contains("confirmation", "disable 11 of 13 people (temp0, ");
+        admin.json("POST", "ldap/confirm", "Removal", first).is(204);
+        slapd.delete(people.get(11));
 
-        admin.ok("PUT", "accounts/gone0", "IsDisabled", true);
+        String second = runJob().text("Removal").orElseThrow();
+        admin.json("POST", "ldap/confirm", "Removal", first).is(404);
+        runJob();
+        assertThat(account("temp0").isDisabled()).isFalse();
+
+        admin.json("POST", "ldap/confirm", "Removal", second).is(204);
         assertThat(runJob().text("Problem")).isEmpty();
-        assertThat(account("gone3").isDisabled()).isTrue();
+        assertThat(List.of("temp0", "temp11")).allMatch(name -> account(name).isDisabled());
+        assertThat(account("temp12").isDisabled()).isFalse();
+    }
+
+    @Test
+    void a_large_removal_of_memberships_waits_each_time_while_others_join() {
+        List<String> people = hire("crew", 12);
+        String[] eleven = people.subList(0, 11).toArray(String[]::new);
+        String deck = slapd.group(base, "deck", eleven);
+        runJob();
+        slapd.modify(deck, "replace", "member", people.get(11));
+
+        admin.json("POST", "ldap/confirm", "Removal", runJob().text("Removal").orElseThrow()).is(204);
+        assertThat(account("deck").members()).hasSize(12);
+        assertThat(runJob().text("Removal")).isEmpty();
+        assertThat(account("deck").members()).containsExactly("crew11");
+
+        List.of(eleven).forEach(member -> slapd.modify(deck, "add", "member", member));
+        runJob();
+        slapd.modify(deck, "replace", "member", people.get(11));
+        assertThat(runJob().text("Problem")).get().asString().contains("end 11 of 12 memberships");
+    }
+
+    @Test
+    void removes_ten_or_a_fifth_without_asking() {
+        List<String> people = hire("hand", 11);
+        List<String> groups = IntStream.range(0, 5)
+                .mapToObj(number -> slapd.group(base, "shift" + number, people.toArray(String[]::new))).toList();
+        runJob();
+
+        slapd.delete(groups.get(0));
+        runJob();
+        assertThat(account("shift0").members()).isEmpty();
+
+        people.subList(0, 10).forEach(slapd::delete);
+        runJob();
+        assertThat(account("hand9").isDisabled()).isTrue();
+    }
+
+    /** Sets up the server with people who have accounts, and returns their DNs. */
+    private List<String> hire(String prefix, int count) {
+        List<String> people =
+                IntStream.range(0, count).mapToObj(number -> slapd.person(base, prefix + number)).toList();
+        save();
+        IntStream.range(0, count).forEach(number -> browser(prefix + number));
+        return people;
     }
 }

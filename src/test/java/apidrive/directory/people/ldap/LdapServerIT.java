@@ -24,6 +24,7 @@ import javax.naming.Context;
 import javax.naming.NamingException;
 import javax.naming.directory.InitialDirContext;
 
+import apidrive.directory.people.provider.Group;
 import apidrive.testing.Slapd;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,7 +113,8 @@ class LdapServerIT {
         try (LdapServer server = connect(base)) {
             LdapPerson ada = server.findByName("ada").get(0);
 
-            assertThat(server.groupsOf(ada)).containsExactly("by-member", "by-member-of", "by-uid", "by-unique");
+            assertThat(Group.names(server.groupsOf(ada)))
+                    .containsExactly("by-member", "by-member-of", "by-uid", "by-unique");
             assertThat(server.refusal(ada, PASSWORD)).isEmpty();
         }
     }

@@ -6,6 +6,7 @@ import static apidrive.common.problem.Problem.SECOND_FACTOR;
 import static apidrive.common.problem.Problem.WOULD_LOCK_OUT;
 import static apidrive.directory.people.provider.ProviderKind.LDAP;
 import static apidrive.directory.people.provider.ProviderKind.OIDC;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
@@ -318,8 +320,9 @@ class ProviderAccountsTest {
         Audit.Actor victim = localAdministrator("victim", OPERATOR);
         admit("1", "accomplice", "staff");
         ProviderGroups groups = new ProviderGroups(runner);
-        assertThatThrownBy(() -> groups.map(OIDC, "staff", Optional.of("\0"), victim)).matches(MALFORMED::matches);
-        groups.map(OIDC, "staff", Optional.of("finance"), victim);
+        assertThatThrownBy(() -> groups.map(OIDC, Group.named("staff"), Optional.of("\0"), victim))
+                .matches(MALFORMED::matches);
+        groups.map(OIDC, Group.named("staff"), Optional.of("finance"), victim);
         providers.delete(OIDC, victim);
 
         assertThat(reviewOf("victim")).contains("member accomplice");
@@ -406,8 +409,8 @@ class ProviderAccountsTest {
     @Test
     void the_review_shows_the_members_of_a_provider_that_another_administrator_has_changed_since() {
         Audit.Actor robbed = localAdministrator("robbed", OPERATOR);
-        new ProviderGroups(runner).map(OIDC, "thieves", Optional.of("board"), robbed);
-        new ProviderGroups(runner).map(OIDC, "other", Optional.empty(), root);
+        new ProviderGroups(runner).map(OIDC, Group.named("thieves"), Optional.of("board"), robbed);
+        new ProviderGroups(runner).map(OIDC, Group.named("other"), Optional.empty(), root);
         admit("1", "eve", "thieves");
 
         assertThat(reviewOf("robbed")).contains("member eve", "account eve");
@@ -510,12 +513,12 @@ class ProviderAccountsTest {
 
     private static Person person(String subject, String name, String... groups) {
         return new Person(ISSUER, subject, name, Optional.of(name), Optional.of(name + "@example.org"),
-                Set.of(groups));
+                Stream.of(groups).map(Group::named).collect(toSet()));
     }
 
     private static Provider provider(String issuer, Optional<String> required) {
         return new Provider(OIDC, "Example", issuer, new Document(), Optional.of("hush"),
-                new GroupRules(required, Optional.of("admins"), true, ""));
+                new GroupRules(required.map(Group::named), Optional.of(Group.named("admins")), true, ""));
     }
 
     private Sessions.Opened openSession(Account account) {
