@@ -71,15 +71,34 @@ enum Dialect {
                 : Filters.equal(idAttribute, new ChunkId(UUID.fromString(subject)).toDotNet());
     }
 
-    /** Returns a filter for the groups of a person. */
+    /** Returns a filter for the groups of a person; with Active Directory also for the groups that contain these. */
     String hasMember(LdapEntry person) {
         if (this == ACTIVE_DIRECTORY) {
             return Filters.equal(NESTED_MEMBER, person.dn());
         }
-        List<String> ways = new ArrayList<>(
-                List.of(Filters.equal("member", person.dn()), Filters.equal("uniqueMember", person.dn())));
+        List<String> ways = new ArrayList<>(containing(person));
         person.texts("uid").forEach(uid -> ways.add(Filters.equal("memberUid", uid)));
-        person.texts("memberOf").forEach(group -> ways.add(Filters.equal("entryDN", group)));  // RFC 5020
+        // The primary group (RFC 2307) does not list its members. One with the name of the person is a private one.
+        person.text("gidNumber").ifPresent(number -> ways.add("(&(objectClass=posixGroup)%s(!%s))".formatted(
+                Filters.equal("gidNumber", number), Filters.equal("cn", person.text("uid").orElse(person.dn())))));
         return Filters.anyOf(ways);
+    }
+
+    /** Returns a filter for the groups that contain one of these groups; empty if there is nothing to search. */
+    Optional<String> hasSubgroup(List<LdapEntry> groups) {
+        return this == ACTIVE_DIRECTORY || groups.isEmpty() ? Optional.empty()
+                : Optional.of(Filters.anyOf(groups.stream().map(Dialect::containing).flatMap(List::stream).toList()));
+    }
+
+    /** The attributes of a group that {@link #hasSubgroup} reads. */
+    List<String> nestingAttributes() {
+        return this == OPENLDAP ? List.of("memberOf") : List.of();
+    }
+
+    private static List<String> containing(LdapEntry entry) {
+        List<String> ways = new ArrayList<>(
+                List.of(Filters.equal("member", entry.dn()), Filters.equal("uniqueMember", entry.dn())));
+        entry.texts("memberOf").forEach(group -> ways.add(Filters.equal("entryDN", group)));  // RFC 5020
+        return ways;
     }
 }

@@ -11,8 +11,8 @@ import java.util.Optional;
  */
 record LdapPerson(String subject, String name, LdapEntry entry) {
     /** The attributes that this class and {@link Dialect#hasMember} read. */
-    static final List<String> ATTRIBUTES =
-            List.of("displayName", "cn", "mail", "uid", "memberOf", "userAccountControl", "accountExpires");
+    static final List<String> ATTRIBUTES = List.of("displayName", "cn", "mail", "uid", "gidNumber", "memberOf",
+            "userAccountControl", "accountExpires");
     private static final long ACCOUNT_DISABLED = 2;  // [MS-ADTS] §2.2.16
     private static final Instant FILETIME_EPOCH = Instant.parse("1601-01-01T00:00:00Z");  // [MS-DTYP] §2.3.3
     private static final long FILETIME_PER_SECOND = 10_000_000;

@@ -14,6 +14,7 @@ import apidrive.common.text.LowerCase;
 import apidrive.directory.people.ldap.LdapConnection.Budget;
 import apidrive.directory.people.ldap.LdapConnection.Query;
 import apidrive.directory.people.provider.Group;
+import apidrive.directory.people.provider.Person;
 
 /** The people and groups of an LDAP server, as the bind DN sees them. Methods throw {@link LdapFailure}. */
 final class LdapServer implements AutoCloseable {
@@ -25,6 +26,7 @@ final class LdapServer implements AutoCloseable {
     private static final int MAX_NAME = 256;  // characters of the name of a person or group
     private static final int MAX_NAMESAKES = 10;  // this and the next limit the memory that a server can occupy
     private static final int MAX_GROUPS = 50_000;
+    private static final int MAX_DEPTH = 20;  // levels of groups in groups; each takes a search
     private static final List<String> NO_ATTRIBUTES = List.of("1.1");  // RFC 4511 §4.5.1.8
 
     private final LdapSettings settings;
@@ -81,12 +83,17 @@ final class LdapServer implements AutoCloseable {
         return searchGroups(settings.groupFilter, List.of(), WHOLE_LIST, entry -> group(entry).ifPresent(receiver));
     }
 
-    /** Returns all groups of a person. */
+    /** Returns the groups of a person, and those that contain them. Groups may contain each other. */
     Set<Group> groupsOf(LdapPerson person) {
         Set<Group> groups = new HashSet<>();
-        if (!searchGroups(Filters.both(settings.groupFilter, settings.dialect.hasMember(person.entry())), List.of(),
-                ONE_PERSON, entry -> group(entry).ifPresent(groups::add))) {
-            throw new LdapFailure("The server lists only some of the groups of " + person.name() + ".");
+        Optional<String> filter = Optional.of(settings.dialect.hasMember(person.entry()));
+        for (int depth = 0; filter.isPresent() && depth < MAX_DEPTH && groups.size() <= Person.MAX_GROUPS; depth++) {
+            List<LdapEntry> added = new ArrayList<>();
+            if (!searchGroups(Filters.both(settings.groupFilter, filter.get()), settings.dialect.nestingAttributes(),
+                    ONE_PERSON, entry -> group(entry).filter(groups::add).ifPresent(any -> added.add(entry)))) {
+                throw new LdapFailure("The server lists only some of the groups of " + person.name() + ".");
+            }
+            filter = settings.dialect.hasSubgroup(added);
         }
         return groups;
     }

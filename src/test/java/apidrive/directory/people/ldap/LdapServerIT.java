@@ -120,6 +120,34 @@ class LdapServerIT {
     }
 
     @Test
+    void finds_the_groups_that_contain_a_group_also_in_a_cycle() {
+        String base = slapd.unit("nested");
+        String team = slapd.group(base, "team", slapd.person(base, "ada"), slapd.group(base, "interns"));
+        String company = slapd.add("cn=company," + base, "objectClass: groupOfUniqueNames",
+                "uniqueMember: " + slapd.group(base, "department", team));
+        slapd.modify(team, "add", "member", company);
+
+        try (LdapServer server = connect(base)) {
+            assertThat(Group.names(server.groupsOf(server.findByName("ada").get(0))))
+                    .containsExactly("company", "department", "team");
+        }
+    }
+
+    @Test
+    void finds_the_primary_group_unless_it_is_a_private_one() {
+        String base = slapd.unit("primary");
+        slapd.person(base, "ada", "gidNumber: 100");
+        slapd.person(base, "bob", "gidNumber: 1001");
+        slapd.add("cn=users," + base, "objectClass: posixGroup", "gidNumber: 100");
+        slapd.add("cn=bob," + base, "objectClass: posixGroup", "gidNumber: 1001");
+
+        try (LdapServer server = connect(base)) {
+            assertThat(Group.names(server.groupsOf(server.findByName("ada").get(0)))).containsExactly("users");
+            assertThat(server.groupsOf(server.findByName("bob").get(0))).isEmpty();
+        }
+    }
+
+    @Test
     void the_subject_survives_a_new_name_and_does_not_pass_to_a_namesake() {
         String base = slapd.unit("subject");
         String dn = slapd.person(base, "ada");
