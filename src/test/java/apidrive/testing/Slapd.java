@@ -27,6 +27,9 @@ public final class Slapd implements AutoCloseable {
     public static final String READER = "cn=reader," + ROOT;
     /** A bind DN that gets at most two entries for a search. */
     public static final String LIMITED_READER = "cn=limited," + ROOT;
+    /** Bind DNs that get any number of entries: in pages of at most 7, and only without pages. */
+    public static final String SMALL_PAGES_READER = "cn=small," + ROOT;
+    public static final String NO_PAGES_READER = "cn=unpaged," + ROOT;
     public static final String READER_PASSWORD = "secret of the reader";
     public static final String PASSWORD = "secret in the directory";
 
@@ -54,17 +57,19 @@ public final class Slapd implements AutoCloseable {
             rootdn cn=root,%2$s
             rootpw root
             limits dn.exact=%3$s size=2
+            limits dn.exact=%4$s size.pr=7 size.prtotal=unlimited
+            limits dn.exact=%5$s size.soft=unlimited size.hard=unlimited size.prtotal=disabled
             limits users size=100 size.prtotal=unlimited
             access to attrs=userPassword by anonymous auth
             access to * by users read
-            """.formatted("1.3.6.1.4.1.1466.115.121.1", ROOT, LIMITED_READER);
+            """.formatted("1.3.6.1.4.1.1466.115.121.1", ROOT, LIMITED_READER, SMALL_PAGES_READER, NO_PAGES_READER);
 
     private final Path folder;
     private final int port = Ports.next();
     private final int tlsPort = Ports.next();
     private Process process;
 
-    /** Starts a server that has only the two readers. {@code folder} must be empty. */
+    /** Starts a server that has only the readers. {@code folder} must be empty. */
     public Slapd(Path folder) {
         assumeTrue(Files.isExecutable(SLAPD), "OpenLDAP is missing: install slapd and ldap-utils");
         this.folder = folder;
@@ -73,7 +78,7 @@ public final class Slapd implements AutoCloseable {
                 + "-out certificate.pem -subj /CN=test -addext subjectAltName=IP:127.0.0.1");
         start();
         add(ROOT, "objectClass: domain");
-        for (String reader : List.of(READER, LIMITED_READER)) {
+        for (String reader : List.of(READER, LIMITED_READER, SMALL_PAGES_READER, NO_PAGES_READER)) {
             add(reader, "objectClass: person", "sn: reader", "userPassword: " + READER_PASSWORD);
         }
     }

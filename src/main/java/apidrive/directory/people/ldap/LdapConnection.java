@@ -6,6 +6,8 @@ import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,12 +31,14 @@ import apidrive.common.wire.LimitedSocket;
 /** One connection to an LDAP server, after a bind. Methods throw {@link LdapFailure}. Not thread-safe. */
 final class LdapConnection implements AutoCloseable {
     private static final int PAGE = 200;  // entries; Active Directory allows 1,000
-    private static final int MAX_PAGES = 1_000;
+    private static final int MAX_ENTRIES = 200_000;  // that the pages of one search have room for
     private static final int MAX_PASSWORD = 256;  // characters, as in Active Directory
     /** Contains every character that SASLprep removes or turns into a space (RFC 4013 §2.1, RFC 4518 §2.2). */
     private static final Pattern BLANK = Pattern.compile("[\\p{C}\\p{Z}\\p{M}\\u1806\\uFFFC]*");
     /** The result codes with which servers refuse a wrong, locked or missing password (RFC 4511 §4.1.9). */
     private static final Pattern REFUSAL = Pattern.compile("\\[LDAP: error code (19|32|48|49|50|53)\\b");
+    /** adminLimitExceeded, with which OpenLDAP refuses a page that is too large, without naming its limit. */
+    private static final String PAGE_REFUSED = "[LDAP: error code 11 ";
     private static final Map<String, String> ENVIRONMENT = Map.of(
             Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.ldap.LdapCtxFactory",
             Context.PROVIDER_URL, "ldap://localhost",  // unused: see OpenedSocket
@@ -63,6 +67,8 @@ final class LdapConnection implements AutoCloseable {
 
     private final LimitedSocket socket;
     private final LdapContext context;
+    /** The largest page that the server is known to allow; 0 if it allows no pages. */
+    private int pageSize = PAGE;
 
     private LdapConnection(LimitedSocket socket, LdapContext context) {
         this.socket = socket;
@@ -101,26 +107,26 @@ final class LdapConnection implements AutoCloseable {
     /**
      * Passes on each entry, page by page (RFC 2696). Returns false if a limit has cut the list. Fails beyond the
      * budget: a server could otherwise hold the caller for hours with slow pages, or fill the heap with large ones.
+     * Halves the size of a page until the server accepts it.
      */
     boolean search(Query query, Budget budget, Consumer<LdapEntry> receiver) {
         long deadline = System.nanoTime() + budget.time().toNanos();
         socket.limitTotal(budget.bytes());
         try {
-            byte[] cookie = null;
-            for (int page = 0, count = 0; page < MAX_PAGES && count <= query.limit(); page++) {
-                context.setRequestControls(new Control[] {new PagedResultsControl(PAGE, cookie, Control.NONCRITICAL)});
-                count += read(query, SearchControls.SUBTREE_SCOPE, receiver);
-                cookie = cookie();
-                if (cookie == null) {
-                    return true;
-                }
-                if (System.nanoTime() - deadline > 0) {
-                    throw new LdapFailure("A search did not end within " + budget.time().toSeconds() + " s.");
+            AtomicInteger count = new AtomicInteger();
+            for (int size = pageSize; ; size /= 2) {
+                try {
+                    boolean isComplete = readPages(query, size, deadline, count, receiver);
+                    pageSize = size;
+                    return isComplete;
+                } catch (LimitExceededException e) {
+                    if (count.get() > 0 || size == 0 || !reason(e).startsWith(PAGE_REFUSED)) {
+                        return false;
+                    }
                 }
             }
-            return false;
-        } catch (LimitExceededException e) {
-            return false;
+        } catch (TimeoutException e) {
+            throw new LdapFailure("A search did not end within " + budget.time().toSeconds() + " s.", e);
         } catch (NameNotFoundException | PartialResultException e) {
             throw new LdapFailure("The server has no entry " + query.base() + ", or hides it from the bind DN.", e);
         } catch (InvalidSearchFilterException e) {
@@ -130,6 +136,24 @@ final class LdapConnection implements AutoCloseable {
         } finally {
             socket.limitTotal(Long.MAX_VALUE);
         }
+    }
+
+    private boolean readPages(Query query, int size, long deadline, AtomicInteger count, Consumer<LdapEntry> receiver)
+            throws NamingException, IOException, TimeoutException {
+        byte[] cookie = null;
+        for (int room = 0; room < MAX_ENTRIES && count.get() <= query.limit(); room += Math.max(size, 1)) {
+            context.setRequestControls(
+                    size == 0 ? null : new Control[] {new PagedResultsControl(size, cookie, Control.NONCRITICAL)});
+            read(query, SearchControls.SUBTREE_SCOPE, receiver.andThen(entry -> count.incrementAndGet()));
+            cookie = cookie();
+            if (cookie == null) {
+                return true;
+            }
+            if (System.nanoTime() - deadline > 0) {
+                throw new TimeoutException();
+            }
+        }
+        return false;
     }
 
     /** Whether the server shows the entry {@code query.base()} itself. */

@@ -148,6 +148,22 @@ class LdapServerIT {
     }
 
     @Test
+    void lists_everything_from_a_server_with_small_pages_or_none() {
+        String base = slapd.unit("small");
+        slapd.change(IntStream.range(0, 30).mapToObj(number -> Slapd.personLdif(base, "p" + number))
+                .collect(Collectors.joining()));
+
+        for (String reader : List.of(Slapd.SMALL_PAGES_READER, Slapd.NO_PAGES_READER)) {
+            List<LdapEntry> all = new ArrayList<>();
+            try (LdapServer server = connect(base, "BindDn", reader)) {
+                assertThat(server.listEntries(all::add)).as(reader).isTrue();
+                assertThat(server.findByName("p1")).hasSize(1);
+            }
+            assertThat(all).extracting(LdapEntry::dn).doesNotHaveDuplicates().hasSize(30);
+        }
+    }
+
+    @Test
     void the_subject_survives_a_new_name_and_does_not_pass_to_a_namesake() {
         String base = slapd.unit("subject");
         String dn = slapd.person(base, "ada");
