@@ -45,9 +45,17 @@ public record Claims(Map<String, Object> values, String groupsClaim) {
         for (String step : values.containsKey(groupsClaim) ? new String[] {groupsClaim} : groupsClaim.split("\\.")) {
             value = value instanceof Map<?, ?> object ? object.get(step) : null;
         }
-        return Optional.ofNullable(value).map(found -> (found instanceof Collection<?> all ? all.stream()
-                : Stream.of(found)).filter(String.class::isInstance).map(name -> Group.named((String) name))
-                .collect(Collectors.toSet()));
+        return Optional.ofNullable(value).map(found -> items(found).filter(String.class::isInstance)
+                .map(name -> Group.named((String) name)).collect(Collectors.toSet()));
+    }
+
+    /** A claim is one name, a list of names, or an object with the names as its keys, as Zitadel sends its roles. */
+    private static Stream<?> items(Object claim) {
+        if (claim instanceof Map<?, ?> object) {
+            return object.entrySet().stream().filter(role -> role.getValue() != null && !role.getValue().equals(false))
+                    .map(Map.Entry::getKey);
+        }
+        return claim instanceof Collection<?> all ? all.stream() : Stream.of(claim);
     }
 
     /** Beyond 200 groups, Entra ID sends a pointer to them (OpenID Connect Core 1.0 §5.6.2), or only a flag. */

@@ -267,6 +267,18 @@ class OidcIT {
     }
 
     @Test
+    void the_keys_of_an_object_are_groups() {
+        provider.set("people", new Document().with("60", new Document().with("preferred_username", "zita")
+                .with("groups", new Document().with("pilots", new Document().with("1001", "example.org"))
+                        .with("cooks", true).with("admins", false))));
+
+        TestClient zita = signIn("60");
+
+        assertThat(zita.get("/api/drive/account").all("Spaces.Name")).containsOnly("zita", "pilots", "cooks");
+        zita.get(RULES).is(403);
+    }
+
+    @Test
     void refuses_a_person_whose_groups_the_provider_has_left_out() {
         provider.set("people", new Document().with("6", new Document().with("preferred_username", "eve")));
         provider.set("idToken", new Document().with("_claim_names", new Document().with("groups", "src1")));
