@@ -12,38 +12,29 @@ import urllib.request
 from syncing.client import Failed, digest
 
 BUCKET = "docs"
+GROUP = "Team Köln"
 ANSWER_SECONDS = 120
 
 
-class Drive:
-    """The API of the browser. With an administrator's token, the account also gets a group."""
+class Refused(Failed):
+    def __init__(self, message, status):
+        super().__init__(message)
+        self.status = status
 
-    def __init__(self, url, admin_token):
-        self.url = url
+
+class Api:
+    """The API of the browser. A path begins with the name of its space."""
+
+    def __init__(self, url, token=None):
+        self.url, self.token = url, token
         self.tls = ssl.create_default_context(cafile=os.environ.get("CURL_CA_BUNDLE"))
         self.digests = {}  # of the downloaded bytes, by ETag
-        suffix = secrets.token_hex(4)
-        self.name = "ada-" + suffix
-        self.group = "team-" + suffix if admin_token else None
-        account = {"Name": self.name, "Password": secrets.token_hex(16)}
-        if admin_token:
-            self.token = admin_token
-            invitation = self.ask("POST", "admin/accounts", {"Name": self.name})["Url"]
-            self.ask("POST", "admin/accounts", {"Name": self.group, "IsGroup": True})
-            self.send("PUT", f"admin/accounts/{self.group}/members/{self.name}")
-            self.token = None
-            acceptance = {"Token": invitation.split("#")[1], "Password": account["Password"]}
-            self.ask("POST", "drive/password-link", acceptance)
-        else:
-            self.token = None
-            self.ask("POST", "drive/registration", account)
-        self.account = account
+
+    def connect(self, account):
+        """Signs in with the Name and Password of the account, and gets an app password."""
+        self.name, self.account = account["Name"], account
         self.sign_in()
         self.app_password = self.credential(Kind="app-password")["Secret"]
-        self.spaces = {"": self.name} | ({self.group + " (group)/": self.group} if self.group else {})
-        self.buckets = [f"{top}{BUCKET}/" for top in self.spaces]
-        for bucket in self.buckets:
-            self.create_folder(bucket)  # S3 would keep no history in a bucket that it has created
 
     def sign_in(self):
         """The session lasts 15 minutes."""
@@ -60,16 +51,16 @@ class Drive:
             with urllib.request.urlopen(request, timeout=ANSWER_SECONDS, context=self.tls) as answer:
                 return answer.read()
         except urllib.error.HTTPError as error:
-            raise Failed(f"{method} {path}: {error.code} {error.read().decode()}") from None
+            raise Refused(f"{method} {path}: {error.code} {error.read().decode()}", error.code) from None
 
     def ask(self, method, path, document=None):
-        answer = self.send(method, path, document and json.dumps(document).encode(), "application/json")
+        body = None if document is None else json.dumps(document).encode()
+        answer = self.send(method, path, body, "application/json")
         return answer and json.loads(answer)
 
     def locate(self, path):
         """Returns the space and the path in it."""
-        top = max((top for top in self.spaces if path.startswith(top)), key=len)
-        return self.spaces[top], path[len(top) :]
+        return path.split("/", 1)
 
     def route(self, path):
         return "drive/files/" + urllib.parse.quote("/".join(self.locate(path)))
@@ -79,15 +70,6 @@ class Drive:
         if page["Next"]:
             raise Failed(f"{path}?{query} has several pages")
         return page["Entries"]
-
-    def tree(self):
-        """Maps each path to the digest of its file, or to None for a folder."""
-        tree = {top: None for top in self.spaces if top}
-        for top in self.spaces:
-            for entry in self.entries(top, "recursive"):
-                path = top + entry["Name"]
-                tree |= {path + "/": None} if entry["Kind"] == "folder" else {path: self.digest(path, entry)}
-        return tree
 
     def digest(self, path, version):
         if version["ETag"] not in self.digests:
@@ -107,6 +89,44 @@ class Drive:
 
     def delete(self, path):
         self.send("POST", self.route(path) + "?trash")
+
+
+class Drive(Api):
+    """A new account, with the paths of its clients. With an administrator's token, it also gets a group."""
+
+    def __init__(self, url, admin_token):
+        super().__init__(url)
+        suffix = secrets.token_hex(4)
+        name, group = "ada-" + suffix, "team-" + suffix
+        account = {"Name": name, "Password": secrets.token_hex(16)}
+        self.spaces = {"": name}
+        if admin_token:
+            admin = Api(url, admin_token)
+            invitation = admin.ask("POST", "admin/accounts", {"Name": name})["Url"]
+            admin.ask("POST", "admin/accounts", {"Name": group, "DisplayName": GROUP, "IsGroup": True})
+            admin.send("PUT", f"admin/accounts/{group}/members/{name}")
+            acceptance = {"Token": invitation.split("#")[1], "Password": account["Password"]}
+            self.ask("POST", "drive/password-link", acceptance)
+            self.spaces[GROUP + "/"] = group
+        else:
+            self.ask("POST", "drive/registration", account)
+        self.connect(account)
+        self.buckets = [f"{top}{BUCKET}/" for top in self.spaces]
+        for bucket in self.buckets:
+            self.create_folder(bucket)  # S3 would keep no history in a bucket that it has created
+
+    def locate(self, path):
+        top = max((top for top in self.spaces if path.startswith(top)), key=len)
+        return self.spaces[top], path[len(top) :]
+
+    def tree(self):
+        """Maps each path to the digest of its file, or to None for a folder."""
+        tree = {top: None for top in self.spaces if top}
+        for top in self.spaces:
+            for entry in self.entries(top, "recursive"):
+                path = top + entry["Name"]
+                tree |= {path + "/": None} if entry["Kind"] == "folder" else {path: self.digest(path, entry)}
+        return tree
 
     def restore_all(self):
         """Restores all that is in the trash, to new paths. Returns the digests of all versions, as downloaded."""
