@@ -124,6 +124,7 @@ class RenameTest {
 
         limited.put(FILES + team + "/a.txt", "a").is(201);
         assertThat(limited.read(FILES + team + "-new/a.txt")).isEqualTo("a");
+        ada.client().put("/dav/" + team + "/b.txt", "b").is(201);  // unlike a read, never reuses an older identity
         assertThat(ada.propfind("/dav/" + team + "/", "1", "d:getetag").is(207).text())
                 .contains("/dav/" + team + "/a.txt");
         limited.get("/api/drive/changes/" + team).is(200);
