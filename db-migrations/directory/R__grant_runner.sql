@@ -44,6 +44,7 @@ GRANT UPDATE (position, files) ON directory.change TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON directory.file_read TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.changed_entry, directory.total TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.place, directory.mount TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.former_mount_path, directory.listed_mount TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.search_name, directory.text_space, directory.text_queue,
       directory.text_file TO "${runner}";
 GRANT SELECT ON directory.placement, directory.searchable_space TO "${runner}";

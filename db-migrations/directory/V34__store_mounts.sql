@@ -7,6 +7,7 @@ CREATE TABLE directory.mount (
     name        text COLLATE "C" NOT NULL CHECK (octet_length(name) BETWEEN 1 AND 1024 AND strpos(name, '/') = 0),
     is_declined boolean          NOT NULL DEFAULT false,
     ended_at    timestamptz,
+    path        text,
     PRIMARY KEY (space, target)
 );
 
@@ -22,6 +23,7 @@ COMMENT ON COLUMN directory.mount.name IS 'Name in that folder, which no file or
 COMMENT ON COLUMN directory.mount.is_declined IS 'Whether the person has removed it from their tree';
 COMMENT ON COLUMN directory.mount.ended_at IS
     'When the tree was first read without access to the target; the row is deleted 30 days later';
+COMMENT ON COLUMN directory.mount.path IS 'Path at which a restricted folder was last seen; null for other mounts';
 
 -- A share is left out if it cannot be read, is in the trash, or is inside another one that is not declined.
 CREATE FUNCTION directory.mount_targets(of_account uuid, own_subjects text[], most_shares integer)
@@ -69,8 +71,9 @@ DROP FUNCTION directory.find_mounts(uuid, uuid, uuid, integer);
 -- person finds inside its group is not the target of their own mount too.
 CREATE FUNCTION directory.find_mounts(of_account uuid, sent_credential uuid, sent_session uuid, most_shares integer)
 RETURNS TABLE (entry bigint, holder text, holder_kind text, folder text, name text, is_declined boolean,
-               ended_at timestamptz, kind text, space_name text, owner_name text, key text, created_at timestamptz,
-               is_encrypted boolean, total_bytes bigint, total_files bigint, total_tag bigint, is_behind boolean)
+               ended_at timestamptz, last_path text, kind text, space_name text, owner_name text, key text,
+               created_at timestamptz, is_encrypted boolean, total_bytes bigint, total_files bigint, total_tag bigint,
+               is_behind boolean)
 LANGUAGE plpgsql STABLE ROWS 10
 SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
 #variable_conflict use_column
@@ -98,7 +101,7 @@ BEGIN
              WHERE parent IS NULL AND key = '/'
                AND (SELECT true FROM directory.entry WHERE space = held.space AND parent = held.place
                        AND key IN (held.name, held.name || '/') AND NOT held.is_declined LIMIT 1) IS NULL),
-           held.name::text, held.is_declined, held.ended_at, target.kind, found.name::text,
+           held.name::text, held.is_declined, held.ended_at, held.path, target.kind, found.name::text,
            (SELECT display_name FROM directory.account WHERE account = found.account),
            CASE WHEN top.parent IS NULL THEN NULL
                 -- No app shows more of a name. Its end has the extension, or the slash of a folder.

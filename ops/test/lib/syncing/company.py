@@ -160,7 +160,7 @@ class Company:
         person, area = self.choose_mount()
         route = person.mount_route(person.places[area])
         if is_in_app:
-            self.settle()  # nextcloudcmd 3.7 would keep a folder with a remote change, and delete its other files
+            self.settle()  # a mount with news would come back
             self.delete_in_app(person, person.places[area])
         else:
             self.sync(person)  # declining frees the name, so unsent edits would become private files

@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Objects;
 
 import apidrive.api.sync.ocs.Ocs;
 import apidrive.common.problem.Problem;
@@ -53,6 +52,6 @@ final class Failures {
      */
     private static boolean isListingForDesktop(HttpServletRequest http) {
         return http.getMethod().equals("PROPFIND") && "1".equals(http.getHeader("Depth"))
-                && Objects.requireNonNullElse(http.getHeader("User-Agent"), "").contains("mirall/");
+                && SyncCall.isFromDesktop(http);
     }
 }

@@ -22,6 +22,11 @@ import jakarta.servlet.http.HttpServletRequest;
 public record SyncCall(HttpServletRequest http, String sentPath, Authenticator authenticator) {
     private static final Pattern OCS_VERSION = Pattern.compile("^/ocs/v[12]\\.php(?=/)");
 
+    /** Whether the desktop app or nextcloudcmd has sent a request. */
+    public static boolean isFromDesktop(HttpServletRequest http) {
+        return String.valueOf(http.getHeader("User-Agent")).contains("mirall/");
+    }
+
     /** The decoded path, in which {@code /ocs} stands for both {@code /ocs/v1.php} and {@code /ocs/v2.php}. */
     public String path() {
         return OCS_VERSION.matcher(sentPath).replaceFirst("/ocs");

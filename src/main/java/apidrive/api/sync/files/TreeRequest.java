@@ -29,7 +29,7 @@ public record TreeRequest(SyncCall call, PersonalTree tree, DavUrls urls, String
     /** Checks the sign-in, and admits a limited credential. Throws like {@link SyncCall#caller}. */
     public static TreeRequest of(SyncCall call, Database database) {
         Authenticator.admitLimited(call.http());
-        PersonalTree tree = new PersonalTree(database, call.caller());
+        PersonalTree tree = new PersonalTree(database, call.caller(), SyncCall.isFromDesktop(call.http()));
         boolean hasName = !RequestPath.isIn(call.path(), Set.of(WITHOUT_NAME));
         Matcher sent = NAME_IN_PATH.matcher(call.path());
         String user = sent.lookingAt() && call.isNameOf(tree.caller(), sent.group(1)) ? sent.group(1)

@@ -13,9 +13,10 @@ import apidrive.directory.base.path.FilePath;
  * @param target     empty if the person has no access
  * @param isPersonal false for a restricted folder, whose name and place are the same for the whole group
  * @param mayMove    whether the caller may rename and move it
+ * @param mayDecline whether the caller may remove it from their tree
  */
 public record Mount(long id, FilePath folder, String name, State state, Optional<MountTarget> target,
-        boolean isPersonal, boolean mayMove) {
+        boolean isPersonal, boolean mayMove, boolean mayDecline) {
     /** What the person sees of a mount. The apps get only those that are shown. */
     public enum State {
         SHOWN,
@@ -27,8 +28,9 @@ public record Mount(long id, FilePath folder, String name, State state, Optional
         RESTRICTED
     }
 
-    public boolean mayDecline() {
-        return isPersonal && mayMove;
+    /** Returns this mount for a client that must not decline it now. */
+    public Mount withoutDecline() {
+        return new Mount(id, folder, name, state, target, isPersonal, mayMove, false);
     }
 
     /** The name, with a slash at its end unless the target is a file. */

@@ -17,6 +17,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.files.change.Change;
+import apidrive.directory.files.change.Renames;
 import apidrive.directory.files.lookup.PathLookup;
 
 /**
@@ -50,6 +51,10 @@ public record MountChanges(Database database, Caller caller) {
         FilePath to = folder.orElse(mount.folder());
         name.ifPresent(MountChanges::requireName);
         requireMovable(mount, to);
+        if (!mount.key().endsWith("/") && name.filter(Renames::isTemporary).isPresent()) {
+            throw FORBIDDEN.because("an editor that saves by renaming would replace the shared file with a private "
+                    + "copy; let it write to '" + mount.name() + "' itself");
+        }
         if (mount.isPersonal() && mounts.own().isEncrypted() && !to.isTop()) {
             throw SPACE_ENCRYPTED.because("groups and shares stay at the top of encrypted files");
         }

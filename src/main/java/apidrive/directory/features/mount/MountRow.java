@@ -17,10 +17,11 @@ import apidrive.directory.files.log.FolderTotal;
  * @param holder     the name of the space that has the row
  * @param holderKind why the person has that space
  * @param folder     empty if its parent was deleted, or if an entry has its name
+ * @param lastPath   where a restricted folder was last seen
  * @param target     empty if the person has no access
  */
 record MountRow(long id, String holder, MountTarget.Kind holderKind, Optional<FilePath> folder, String name,
-        boolean isDeclined, Optional<Instant> endedAt, Optional<MountTarget> target) {
+        boolean isDeclined, Optional<Instant> endedAt, Optional<String> lastPath, Optional<MountTarget> target) {
     /** Returns empty for a target that has no mount yet. */
     static Optional<MountRow> read(ResultSet row, Optional<MountTarget> target) throws SQLException {
         String holder = row.getString("holder");
@@ -30,7 +31,7 @@ record MountRow(long id, String holder, MountTarget.Kind holderKind, Optional<Fi
         return Optional.of(new MountRow(row.getLong("entry"), holder, kind(row.getString("holder_kind")),
                 Optional.ofNullable(row.getString("folder")).map(path -> FilePath.parse(holder, path)),
                 row.getString("name"), row.getBoolean("is_declined"),
-                Instants.nullable(row, "ended_at"), target));
+                Instants.nullable(row, "ended_at"), Optional.ofNullable(row.getString("last_path")), target));
     }
 
     static Optional<MountTarget> readTarget(ResultSet row) throws SQLException {
@@ -52,11 +53,18 @@ record MountRow(long id, String holder, MountTarget.Kind holderKind, Optional<Fi
         return folder.isEmpty() && !isDeclined;
     }
 
+    /** Returns the path of a restricted folder if that is not the one at which it was last seen. */
+    Optional<String> newPath() {
+        return folder.filter(any -> !isPersonal()).map(parent -> parent + name + "/")
+                .filter(path -> !lastPath.equals(Optional.of(path)));
+    }
+
     /** {@code mayChange} is false for a limited credential. */
     Mount toMount(boolean mayChange) {
-        boolean mayMove = isPersonal() || holderKind == MountTarget.Kind.GROUP && target.isPresent();
+        boolean editsBoth = holderKind == MountTarget.Kind.GROUP
+                && target.filter(inside -> inside.kind() == MountTarget.Kind.GROUP).isPresent();
         return new Mount(id, folder.orElse(FilePath.parse(holder, "")), name, state(), target, isPersonal(),
-                mayChange && mayMove);
+                mayChange && (isPersonal() || editsBoth), mayChange && isPersonal());
     }
 
     private Mount.State state() {

@@ -13,7 +13,8 @@ import apidrive.common.sql.Sql;
 /**
  * Makes the stored mounts follow a person's rights and folders. A new group or share gets a free name at the top, and
  * so does a mount that has lost its place. After the access has ended, a mount keeps its name for {@link #GRACE}.
- * Several requests may do this at once, with what they have read earlier.
+ * The path that a restricted folder has left stays taken as long. Several requests may do this at once, with
+ * what they have read earlier.
  *
  * @param ownSpace the name of the person's space
  */
@@ -30,8 +31,16 @@ record MountUpkeep(Database database, String ownSpace) {
              WHERE space = ? AND target = ANY (?::bigint[])""";
     private static final String DELETE = """
             DELETE FROM directory.mount WHERE space = ? AND target = ANY (?::bigint[]) AND ended_at IS NOT NULL""";
+    private static final String RECORD_PATH = """
+            WITH given AS (SELECT ?::integer AS holder, ?::bigint AS id, ?::text AS new_path, ?::integer AS days),
+            expired AS (DELETE FROM directory.former_mount_path USING given WHERE space = holder AND ends_at < now()),
+            former AS (
+                INSERT INTO directory.former_mount_path (space, target, ends_at, path)
+                SELECT space, target, now() + make_interval(days => days), path FROM given, directory.mount
+                 WHERE space = holder AND target = id AND path <> new_path)
+            UPDATE directory.mount SET path = new_path FROM given WHERE space = holder AND target = id""";
 
-    /** Returns false, without any statement, if there is nothing to do. */
+    /** Returns whether the mounts must be read again. Usually there is nothing to do, which takes no statement. */
     boolean run(List<MountRow> rows, List<MountTarget> withoutMount) {
         List<MountRow> displaced = rows.stream().filter(MountRow::needsPlace).toList();
         List<MountRow> ended = new ArrayList<>();
@@ -48,6 +57,10 @@ record MountUpkeep(Database database, String ownSpace) {
             }
         }
         displaced.forEach(row -> database.run(connection -> moveToTop(connection, row)));
+        for (MountRow row : rows) {
+            row.newPath().ifPresent(path -> database.run(connection -> Sql.run(connection, RECORD_PATH,
+                    MountSpace.lock(connection, row.holder()).number(), row.id(), path, GRACE.toDays())));
+        }
         if (withoutMount.isEmpty() && ended.isEmpty() && resumed.isEmpty() && expired.isEmpty()) {
             return !displaced.isEmpty();
         }

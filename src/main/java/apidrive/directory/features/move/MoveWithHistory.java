@@ -151,7 +151,7 @@ public final class MoveWithHistory {
     private static final String MOVE_MOUNTS = """
             WITH given AS (SELECT ?::integer AS source, ?::integer AS destination, ?::bigint AS top, ? AS is_whole)
             UPDATE directory.mount
-               SET space = destination, parent = COALESCE((SELECT entry FROM directory.moved_entry
+               SET space = destination, path = NULL, parent = COALESCE((SELECT entry FROM directory.moved_entry
                        WHERE old = mount.parent AND space = destination AND key <> '/'), top)
               FROM given
              WHERE space = source AND (is_whole OR (SELECT true FROM directory.moved_entry

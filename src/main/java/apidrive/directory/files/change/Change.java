@@ -299,6 +299,10 @@ public final class Change {
         PendingRows created = new PendingRows(target.found().space());
         for (long entry : target.newEntries()) {
             FilePath next = path.first(entries.size());
+            if (caller.session().isEmpty() && target.formerMountPaths().contains(next.toString())) {
+                throw FILE_EXISTS.because("a restricted folder was at '" + next + "' until lately, and its files must "
+                        + "not reach the whole group; to have an open folder there, create it in the browser");
+            }
             created.insert(new EntryRows.NewEntry(entry, entries.get(entries.size() - 1), next, caller));
             entries.add(entry);
         }

@@ -131,7 +131,8 @@ public final class Renames {
         return caller.session().isPresent() ? null : caller.credential().or(caller::account).orElse(null);
     }
 
-    private static boolean isTemporary(String key) {
+    /** Whether editors give this name to a file while they save a document. */
+    public static boolean isTemporary(String key) {
         return TEMPORARY_NAME.matcher(key).matches();
     }
 }

@@ -48,7 +48,7 @@ public final class RestrictedFolders {
     private static final String BUCKET = """
             SELECT has_object_lock FROM directory.entry WHERE space = ? AND entry = ? AND versioning IS NOT NULL""";
     private static final String ADD_MOUNT =
-            "INSERT INTO directory.mount (space, target, parent, name) VALUES (?, ?, ?::bigint, ?)";
+            "INSERT INTO directory.mount (space, target, parent, name, path) VALUES (?, ?, ?::bigint, ?, ?)";
     /** The peaks keep the smaller budgets from removing the history that the two spaces have. */
     private static final String INHERIT = """
             WITH given AS (SELECT ?::integer AS source, ?::integer AS target, ?::bigint AS bytes),
@@ -137,7 +137,7 @@ public final class RestrictedFolders {
         change.addUsed(-moved.bytes());
         Ledger.add(connection, name, moved.bytes());
         Sql.run(connection, ADD_MOUNT, folder.space(), moved.entry(), path.parent().isTop() ? null : folder.folder(),
-                path.name());
+                path.name(), path.toString());
         Audit.recordSuccess(connection, actor, "restrict-folder", outer.name() + " group=" + name);
         return name;
     }

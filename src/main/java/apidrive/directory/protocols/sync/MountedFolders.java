@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +18,7 @@ import apidrive.directory.features.mount.Mount;
 import apidrive.directory.features.mount.MountTarget;
 import apidrive.directory.features.mount.Mounts;
 import apidrive.directory.files.log.FolderTotal;
+import com.google.common.base.Suppliers;
 import com.google.common.hash.Hashing;
 
 /**
@@ -24,13 +27,16 @@ import com.google.common.hash.Hashing;
  */
 final class MountedFolders {
     private final Mounts mounts;
+    private final Supplier<Map<Long, Long>> listedTags;
     private final List<Mount> all = new ArrayList<>();
     private final Map<FilePath, Map<String, Mount>> byFolder = new HashMap<>();
     /** What the mounts at any depth add to the total of a folder. */
     private final Map<FilePath, FolderTotal> added = new HashMap<>();
 
-    MountedFolders(Mounts mounts) {
+    /** {@code listedTags} returns {@link ListedMounts#tags}; it is called only if a mount is inside a folder. */
+    MountedFolders(Mounts mounts, Supplier<Map<Long, Long>> listedTags) {
         this.mounts = mounts;
+        this.listedTags = Suppliers.memoize(listedTags::get);
         addSpace(mounts.own().space(), mounts.all().stream()
                 .filter(mount -> mount.state() == Mount.State.SHOWN && !mount.target().orElseThrow().isEncrypted())
                 .collect(Collectors.groupingBy(mount -> mount.folder().space(), HashMap::new, Collectors.toList())));
@@ -71,12 +77,25 @@ final class MountedFolders {
                 .orElse(total);
     }
 
+    /** Returns the mounts of folders that the person may decline in a folder. */
+    List<ListedMounts.Listed> declinableIn(FilePath folder) {
+        return in(folder).values().stream().filter(Mount::mayDecline).map(mount -> mount.target().orElseThrow())
+                .filter(MountTarget::isFolder).map(target -> {
+                    FilePath top = FilePath.parse(target.space(), "");
+                    return new ListedMounts.Listed(target.entry(), target.space(), addTo(top, target.total()).tag(),
+                            hasAnyBelow(top));
+                }).toList();
+    }
+
     /** Returns what the mounts in a space add to its total. */
     private FolderTotal addSpace(String space, Map<String, List<Mount>> waiting) {
         for (Mount mount : Optional.ofNullable(waiting.remove(space)).orElse(List.of())) {
             MountTarget target = mount.target().orElseThrow();
             FolderTotal inside = sum(target.total(), addSpace(target.space(), waiting));
-            long tag = Hashing.sha256().newHasher().putLong(mount.id()).putLong(inside.tag())
+            // An app reads the top at every sync, but the permissions in another folder only if its tag has changed.
+            boolean isListed = mount.isPersonal() && !mount.folder().isTop()
+                    && Objects.equals(listedTags.get().get(mount.id()), inside.tag());
+            long tag = Hashing.sha256().newHasher().putLong(mount.id()).putLong(inside.tag()).putBoolean(isListed)
                     .putInt(target.kind().ordinal()).putString(mount.folder() + mount.name(), UTF_8).hash().asLong();
             for (int depth = 0; depth <= mount.folder().keys().size(); depth++) {
                 added.merge(mount.folder().first(depth), new FolderTotal(inside.bytes(), inside.files(), tag),

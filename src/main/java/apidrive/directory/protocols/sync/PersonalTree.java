@@ -9,8 +9,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
@@ -47,14 +49,21 @@ public final class PersonalTree {
     private final Resources resources;
     private final Caller caller;
     private final TreeLayout layout;
+    private final Optional<ListedMounts> listed;
     private String fingerprint;  // null until it is needed
 
     /** {@code caller} has an account. An administrator gets only the rights of a person. */
     public PersonalTree(Database database, Caller caller) {
+        this(database, caller, false);
+    }
+
+    /** For the desktop app, listings say that a mount may be deleted only when {@link ListedMounts} allows it. */
+    public PersonalTree(Database database, Caller caller, boolean isDesktop) {
+        this.listed = caller.credential().filter(any -> isDesktop).map(app -> new ListedMounts(database, app));
         this.database = database;
         this.resources = new Resources(database);
         this.caller = caller.withoutAdministration();
-        this.layout = new TreeLayout(database, this.caller);
+        this.layout = new TreeLayout(database, this.caller, listed);
     }
 
     public Caller caller() {
@@ -224,16 +233,31 @@ public final class PersonalTree {
         Map<TreeQuery.Top, Mount> waiting = new LinkedHashMap<>();
         layout.mountsIfNeeded().ifPresent(mounts -> mounts.in(folder.resource().path()).values()
                 .forEach(mount -> waiting.put(topOf(mount.target().orElseThrow()), mount)));
+        Predicate<TreeEntry> mayDelete = waiting.isEmpty() ? any -> true : recordListing(folder);
         resources.forEachById(waiting.values().stream().map(Mount::id).toList(), caller, found -> {
             Mount mount = waiting.remove(new TreeQuery.Top(found.path().space(), found.id()));
             if (mount != null) {
-                visitor.visit(entry(folder.path() + mount.key(), found, mount.target().orElseThrow().kind(),
-                        Optional.of(mount)));
+                TreeEntry entry = entry(folder.path() + mount.key(), found, mount.target().orElseThrow().kind(),
+                        Optional.of(mount));
+                visitor.visit(mayDelete.test(entry) ? entry : new TreeEntry(entry.path(), entry.resource(),
+                        entry.kind(), Optional.of(mount.withoutDecline())));
             }
         });
         if (!waiting.isEmpty()) {
             requireAccess();
         }
+    }
+
+    /** Returns which mounts in a folder the app can safely delete. */
+    private Predicate<TreeEntry> recordListing(TreeEntry folder) {
+        if (listed.isEmpty()) {
+            return any -> true;
+        }
+        MountedFolders mounts = layout.mounts();
+        Map<Long, Long> known =
+                listed.get().record(mounts.own().space(), mounts.declinableIn(folder.resource().path()));
+        return mount -> mount.resource().total().stream()
+                .allMatch(total -> Objects.equals(known.get(mount.resource().id()), total.tag()));
     }
 
     /** Throws UNAUTHENTICATED if entries were left out because the caller's own access has ended. */

@@ -61,10 +61,12 @@ final class TreeLayout {
     private final Caller caller;
     private final FilePath top;
     private final boolean hasMounts;
+    private final Supplier<Map<Long, Long>> listedTags;
     private final Map<String, Place> places = new HashMap<>();
     private MountedFolders mounts;  // null until it is needed
 
-    TreeLayout(Database database, Caller caller) {
+    TreeLayout(Database database, Caller caller, Optional<ListedMounts> listed) {
+        this.listedTags = () -> listed.map(ListedMounts::tags).orElse(Map.of());
         this.database = database;
         this.resources = new Resources(database);
         this.caller = caller;
@@ -88,13 +90,13 @@ final class TreeLayout {
 
     /** Reads the mounts again. Throws UNAUTHENTICATED if the caller's access has ended. */
     MountedFolders reload() {
-        mounts = new MountedFolders(Mounts.of(database, caller));
+        mounts = new MountedFolders(Mounts.of(database, caller), listedTags);
         return mounts;
     }
 
     /** Reads the mounts again, as {@link Mounts#current} does. */
     MountedFolders reloadWithCurrentTotals() {
-        mounts = new MountedFolders(Mounts.current(database, caller));
+        mounts = new MountedFolders(Mounts.current(database, caller), listedTags);
         return mounts;
     }
 

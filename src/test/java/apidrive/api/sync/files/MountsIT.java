@@ -58,15 +58,56 @@ class MountsIT extends TwoPeople {
         Files.writeString(top.resolve("own"), "so that the app does not ask before it deletes everything");
         Files.move(top.resolve(team), Files.createDirectory(top.resolve("Work")).resolve(team));
         laptop.sync();
-        for (String folder : List.of("Work", "Project", "Rules")) {
-            MoreFiles.deleteRecursively(top.resolve(folder), RecursiveDeleteOption.ALLOW_INSECURE);
-        }
+        delete("Work", "Project", "Rules");
         laptop.trySync();  // the app 3.7 also tries to restore what it may only read, and reports that it cannot
         laptop.sync();
 
         assertThat(bob.list("", "oc:id")).containsOnlyKeys("own", teamFolder);
         assertThat(top.resolve(team + "/inner/b")).exists();
         assertThat(ada.files().read("Project/inner/other")).isEqualTo("Project/inner/other");
+    }
+
+    @Test
+    void a_mount_with_news_comes_back_when_it_is_deleted_and_can_then_be_deleted() throws Exception {
+        Files.writeString(top.resolve("own"), "so that the app does not ask before it deletes everything");
+        Files.move(top.resolve(team), Files.createDirectory(top.resolve("Work")).resolve(team));
+        laptop.sync();
+        List.of("Project/news", teamFolder + "news").forEach(path -> write(ada, path));
+
+        delete("Work", "Project");
+        laptop.trySync();  // reports what it was not allowed to delete
+        laptop.sync();
+
+        assertThat(ada.list("Project/", "oc:id")).containsOnlyKeys("news", "plan", "inner/");
+        assertThat(ada.list(teamFolder, "oc:id")).containsOnlyKeys("news", "a", "inner/");
+        Files.move(top.resolve(team), Files.createDirectory(top.resolve("Work")).resolve(team));
+        laptop.sync();
+        write(ada, teamFolder + "news that has arrived");
+        Files.writeString(top.resolve("Project/plan"), "an own edit is no news");
+        laptop.sync();
+        delete("Work/" + team, "Project");
+        laptop.sync();
+        assertThat(paths(bob, bob.propfind(bob.base(), "infinity", "oc:id")))
+                .noneMatch(path -> path.contains(team) || path.contains("Project"));
+        assertThat(ada.files().read("Project/plan")).isEqualTo("an own edit is no news");
+    }
+
+    @Test
+    void an_unsent_edit_of_a_restricted_folder_never_reaches_the_whole_group() throws Exception {
+        List.of("A/Fees/list", "B/Pay/list").forEach(path -> write(ada, teamFolder + path));
+        laptop.sync();
+        for (String folder : List.of("A/Fees/", "B/Pay/")) {
+            Files.writeString(top.resolve(teamFolder + folder + "list"), "secret");
+            admin.ok("POST", TestFiles.FILES + teamFolder + folder + "?restrict", "Members", List.of(ada.name()));
+        }
+        assertThat(ada.move(teamFolder + "A/Fees", teamFolder + "A/Costs")).isEqualTo(201);
+        ada.files().delete(teamFolder + "B").is(204);
+
+        assertThat(List.of(laptop.trySync(), laptop.trySync())).contains(false);
+
+        assertThat(bob.browser().read(TestFiles.FILES + teamFolder + "?recursive")).doesNotContain("list");
+        assertThat(top.resolve(teamFolder + "B/Pay/list")).hasContent("secret");
+        bob.browser().put(TestFiles.FILES + teamFolder + "A/Fees/", "").is(201);
     }
 
     @Test
@@ -80,5 +121,11 @@ class MountsIT extends TwoPeople {
         assertThat(top.resolve(team + "/inner/b")).hasContent("edited");
         assertThat(top.resolve(team + "/new")).hasContent("new");
         assertThat(bob.list("", "oc:id")).containsOnlyKeys("Project/", "Rules/");
+    }
+
+    private void delete(String... folders) throws IOException {
+        for (String folder : folders) {
+            MoreFiles.deleteRecursively(top.resolve(folder), RecursiveDeleteOption.ALLOW_INSECURE);
+        }
     }
 }

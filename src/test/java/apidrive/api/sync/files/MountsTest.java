@@ -143,6 +143,15 @@ class MountsTest extends TwoPeople {
     }
 
     @Test
+    void an_editor_cannot_rename_a_shared_file_away_to_save_it() {
+        write(ada, "notes.txt");
+        shareWithBob("notes.txt");
+
+        assertThat(bob.move("notes.txt", "notes.txt~")).isEqualTo(403);
+        assertThat(bob.move("notes.txt", "Work/notes.txt")).isEqualTo(201);
+    }
+
+    @Test
     void a_share_inside_a_declined_one_appears() {
         write(ada, "Project/Inner/file");
         shareWithBob("Project/Inner/");
