@@ -49,7 +49,7 @@ public final class PageBrowser extends Browser {
         return awaitElement(By.cssSelector("dialog input[readonly]")).getDomProperty("value");
     }
 
-    WebElement awaitElement(By locator) {
+    public WebElement awaitElement(By locator) {
         await(() -> locator + " in: " + text(), () -> driver.findElement(locator).isDisplayed());
         return driver.findElement(locator);
     }

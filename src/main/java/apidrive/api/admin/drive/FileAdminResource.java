@@ -39,9 +39,9 @@ public final class FileAdminResource {
     private static final String NAMES = "SELECT name FROM directory.space WHERE name > ? ORDER BY name LIMIT ?";
     /** Reads only sums that are kept: the ledger, and the totals of the top folder and the trash. */
     private static final String USAGE = """
-            SELECT name, quota, (SELECT max_files FROM directory.policy) AS max_files, counted.*, balance.*,
+            SELECT name, quota, (SELECT max_files FROM directory.policy) AS max_files,
                    COALESCE((SELECT display_name FROM directory.account WHERE account = page.account),
-                            name COLLATE "default") AS display_name
+                            name COLLATE "default") AS display_name, counted.*, balance.*
               FROM (SELECT * FROM directory.space WHERE name > ? ORDER BY name LIMIT ?) AS page,
                    directory.balance('space ' || space),
                    LATERAL (SELECT sum(files) FILTER (WHERE key = '/') AS live_files,

@@ -1,4 +1,4 @@
-package apidrive.api.pages;
+package apidrive.api.accounts;
 
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.invite;
@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.api.pages.PageBrowser;
 import apidrive.app.TestNode;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
