@@ -234,6 +234,18 @@ class RenameTest {
     }
 
     @Test
+    void a_refused_request_changes_nothing() {
+        Document before = ada.browser().get("/api/drive/account").ok();
+
+        admin.json("PUT", ACCOUNTS + ada.name(), "Name", team, "DisplayName", "Changed", "Email",
+                ada.name() + "@example.org", "IsDisabled", true).is(409);
+
+        Document after = ada.browser().get("/api/drive/account").ok();
+        assertThat(after.text("DisplayName")).isPresent().isEqualTo(before.text("DisplayName"));
+        assertThat(after.text("Email")).isEqualTo(before.text("Email"));
+    }
+
+    @Test
     void an_encrypted_space_keeps_its_name_and_its_members_keep_their_keys() {
         byte[] keyId = new byte[EncryptedForm.KEY_ID_BYTES];
         byte[] publicKey = new byte[EncryptedForm.PUBLIC_KEY_BYTES];

@@ -13,6 +13,7 @@ import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.right.GroupRole;
 import apidrive.directory.features.policy.DirectoryPolicy;
 import apidrive.directory.files.space.Spaces;
+import apidrive.directory.people.account.AccountEdit;
 import apidrive.directory.people.account.AccountFacts;
 import apidrive.directory.people.account.AccountLock;
 import apidrive.directory.people.account.AccountUpdate;
@@ -108,12 +109,10 @@ public final class AccountAdminResource {
     @Consumes(Format.JSON_TYPE)
     public void update(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body);
-        if (fields.has("Email")) {
-            accounts.setEmail(name, fields.text("Email"), AccessFilter.actor(request));
-        }
-        accounts.update(name, new AccountUpdate(fields.text("DisplayName"), fields.flag("IsAdministrator"),
-                fields.flag("IsDisabled")), AccessFilter.actor(request));
-        fields.text("Name").ifPresent(wanted -> accounts.rename(name, wanted, AccessFilter.actor(request)));
+        AccountUpdate update = new AccountUpdate(fields.text("DisplayName"), fields.flag("IsAdministrator"),
+                fields.flag("IsDisabled"));
+        accounts.edit(name, new AccountEdit(update, fields.has("Email"), fields.text("Email"), fields.text("Name")),
+                AccessFilter.actor(request));
     }
 
     @DELETE

@@ -211,8 +211,25 @@ public final class Accounts {
      * Gives an account or group, and its space, another name; the same name changes nothing. Throws NOT_FOUND,
      * MALFORMED, NAME_TAKEN, FORBIDDEN for an account of the drive itself, and KEY_CONFLICT if the space is encrypted.
      */
-    public void rename(String name, String newName, Audit.Actor actor) {
-        database.run(connection -> AccountRename.apply(connection, lockWithSpace(connection, name), newName, actor));
+    public static void rename(Connection connection, String name, String newName, Audit.Actor actor)
+            throws SQLException {
+        AccountRename.apply(connection, lockWithSpace(connection, name), newName, actor);
+    }
+
+    /** Makes all changes or none. Throws like {@link #setEmail}, {@link #update} and {@link #rename}. */
+    public void edit(String name, AccountEdit edit, Audit.Actor actor) {
+        database.run(connection -> {
+            if (edit.name().isPresent()) {
+                lockWithSpace(connection, name);  // the lock of the space comes before that of the account
+            }
+            if (edit.setsEmail()) {
+                setEmail(connection, name, edit.email(), actor);
+            }
+            edit.update().applyTo(connection, lock(connection, name), actor);
+            if (edit.name().isPresent()) {
+                rename(connection, name, edit.name().get(), actor);
+            }
+        });
     }
 
     /** Appoints or demotes an administrator in the caller's transaction. */
@@ -234,28 +251,31 @@ public final class Accounts {
      * MALFORMED and NAME_TAKEN.
      */
     public void setEmail(String name, Optional<String> email, Audit.Actor actor) {
-        database.run(connection -> {
-            Account account = lock(connection, name);
-            if (email.isPresent() && email.map(Account::requireEmail).equals(account.email())) {
-                return;
-            }
-            if (email.isPresent() && actor.isAdministrator()) {  // other people send their password with it
-                RecentSignIn.require(connection, actor);
-            }
-            storeEmail(connection, account.id(), email, actor);
-            if (email.isEmpty() && account.email().isEmpty()) {
-                return;
-            }
-            if (email.isPresent() && !actor.account().equals(Optional.of(account.id()))) {  // it gets reset links
-                Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
-            }
-            Audit.recordSuccess(connection, actor, "change-email", account.name());
-            if (account.hasPassword()) {
-                deleteLinks(connection, account.id());
-            } else if (account.email().isPresent()) {
-                deleteMailedLinks(connection, account.id());
-            }
-        });
+        database.run(connection -> setEmail(connection, name, email, actor));
+    }
+
+    private static void setEmail(Connection connection, String name, Optional<String> email, Audit.Actor actor)
+            throws SQLException {
+        Account account = lock(connection, name);
+        if (email.isPresent() && email.map(Account::requireEmail).equals(account.email())) {
+            return;
+        }
+        if (email.isPresent() && actor.isAdministrator()) {  // other people send their password with it
+            RecentSignIn.require(connection, actor);
+        }
+        storeEmail(connection, account.id(), email, actor);
+        if (email.isEmpty() && account.email().isEmpty()) {
+            return;
+        }
+        if (email.isPresent() && !actor.account().equals(Optional.of(account.id()))) {  // it gets reset links
+            Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
+        }
+        Audit.recordSuccess(connection, actor, "change-email", account.name());
+        if (account.hasPassword()) {
+            deleteLinks(connection, account.id());
+        } else if (account.email().isPresent()) {
+            deleteMailedLinks(connection, account.id());
+        }
     }
 
     /**

@@ -11,6 +11,7 @@ import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.directory.base.identity.Account;
 import apidrive.directory.base.identity.Identity;
+import apidrive.directory.people.account.AccountEdit;
 import apidrive.directory.people.account.AccountUpdate;
 import apidrive.directory.people.account.Accounts;
 import apidrive.directory.people.credential.Sessions;
@@ -94,13 +95,13 @@ record UserRoutes(AuthParts parts) {
         if (update.isAdministrator().isPresent() || update.isDisabled().isPresent()) {
             Users.requireAdministrator(call);
         }
-        if (input.form().text("email").filter(email -> !email.equals(account.email().orElse(""))).isPresent()) {
-            if (!call.identity().isAdministrator()) {  // the new address can reset the password
-                parts.passwords().confirm(call.identity(), input.required("current_password"), call.actor().client());
-            }
-            parts.accounts().setEmail(account.name(), input.text("email"), call.actor());
+        boolean setsEmail =
+                input.form().text("email").filter(email -> !email.equals(account.email().orElse(""))).isPresent();
+        if (setsEmail && !call.identity().isAdministrator()) {  // the new address can reset the password
+            parts.passwords().confirm(call.identity(), input.required("current_password"), call.actor().client());
         }
-        parts.accounts().update(account.name(), update, call.actor());
+        parts.accounts().edit(account.name(),
+                new AccountEdit(update, setsEmail, input.text("email"), Optional.empty()), call.actor());
         return call.ok(Users.user(parts.accounts().get(account.name())));
     }
 
