@@ -42,6 +42,14 @@ public final class Members {
             INSERT INTO directory.membership (member, group_id, role) VALUES (?, ?, ?)
                 ON CONFLICT (member, group_id) DO UPDATE SET role = excluded.role""";
     private static final String DELETE = "DELETE FROM directory.membership WHERE member = ? AND group_id = ?";
+    /** The groups of a person that are restricted folders in a space, at any depth. */
+    private static final String RESTRICTED_IN = """
+            WITH RECURSIVE inside (id, holder) AS (
+                SELECT group_id, mount.space FROM directory.membership JOIN directory.space AS own
+                    ON own.account = group_id CROSS JOIN directory.restriction(own.space) AS mount WHERE member = ?
+                 UNION
+                SELECT id, mount.space FROM inside CROSS JOIN directory.restriction(holder) AS mount)
+            SELECT (SELECT name FROM directory.account WHERE account = id) FROM inside WHERE holder = ? ORDER BY 1""";
     private static final String SPACE = "SELECT space FROM directory.space WHERE account = ?";
 
     /** A person in a group. */
@@ -93,8 +101,8 @@ public final class Members {
     }
 
     /**
-     * Gives a person a role in a group; an empty role removes the person from the group. Below the role of an editor,
-     * the person's links there stop.
+     * Gives a person a role in a group; an empty role removes the person from the group, and from all restricted
+     * folders in it. Below the role of an editor, the person's links there stop.
      */
     public static void set(Connection connection, String groupName, String memberName, Optional<GroupRole> role,
             Audit.Actor actor) throws SQLException {
@@ -108,13 +116,17 @@ public final class Members {
         if (old.equals(role)) {
             return;
         }
-        Origins.Target membership = new Origins.Target(OriginKind.MEMBER, member.id(),
-                Sql.first(connection, SPACE, row -> row.getInt(1), group.id()));
+        Optional<Integer> space = Sql.first(connection, SPACE, row -> row.getInt(1), group.id());
+        Origins.Target membership = new Origins.Target(OriginKind.MEMBER, member.id(), space);
         if (role.isPresent()) {
             Sql.run(connection, SET, member.id(), group.id(), role.get().text());
         } else {
             Sql.run(connection, DELETE, member.id(), group.id());
             Origins.delete(connection, membership);
+            for (String folder : Sql.rows(connection, RESTRICTED_IN, row -> row.getString(1), member.id(),
+                    space.orElseThrow())) {
+                set(connection, folder, memberName, role, actor);
+            }
         }
         if (isLower(role, old)) {
             Shares.deleteGivenToSelf(connection, member.id());

@@ -152,13 +152,14 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     /** Returns the groups that the provider has given; a membership that was made by hand is none of them. */
     private Set<UUID> followGroups(Account account, Set<Group> groups, Link.Given given, Set<UUID> skipped)
             throws SQLException {
-        List<Mapped> mapped = Sql.rows(connection, MAPPED, row -> new Mapped(row.getObject(1, UUID.class),
-                row.getString(2), row.getInt(3), row.getBoolean(4), row.getBoolean(5)), account.id(),
-                array("uuid", mappings().targets(groups)));
-        for (String lost : Sql.rows(connection, LOST, row -> row.getString(1), array("uuid", given.groups()),
-                Sql.array(connection, "uuid", mapped, Mapped::id), account.id(), kind())) {
+        Array targets = array("uuid", mappings().targets(groups));
+        for (String lost : Sql.rows(connection, LOST, row -> row.getString(1), array("uuid", given.groups()), targets,
+                account.id(), kind())) {
             Members.set(connection, lost, account.name(), Optional.empty(), actor);
         }
+        // Only now, because the person has also left restricted folders, which the provider may give by themselves.
+        List<Mapped> mapped = Sql.rows(connection, MAPPED, row -> new Mapped(row.getObject(1, UUID.class),
+                row.getString(2), row.getInt(3), row.getBoolean(4), row.getBoolean(5)), account.id(), targets);
         for (Mapped group : mapped) {
             if (!group.isMember() && !skipped.contains(group.id())) {
                 Members.add(connection, group.name(), account.name(), actor);

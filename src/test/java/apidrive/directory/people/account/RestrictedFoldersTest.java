@@ -310,6 +310,26 @@ class RestrictedFoldersTest extends RowsOnly {
     }
 
     @Test
+    void leaving_a_group_ends_the_membership_of_its_restricted_folders_at_any_depth() {
+        Accounts accounts = new Accounts(runner);
+        put(bob, "team/hr/pay/f", 1);
+        put(bob, "team/legal/f", 1);
+        restrict("team/hr/pay/", "bob", "eve");
+        restrict("team/hr/", "eve");
+        restrict("team/legal/", "bob", "eve");
+        members.set("team", "bob", GroupRole.VIEWER, ada.actor());
+        assertThat(sizes(bob, "team-pay/f")).containsExactly(1L);
+
+        members.remove("team", "bob", ada.actor());
+        members.remove("team-hr", "eve", ada.actor());
+
+        assertThat(accounts.get("team-pay").members()).containsExactly("ada");
+        assertThat(accounts.get("team-legal").members()).containsExactly("ada", "eve");
+        assertThat(accounts.get("team").members()).containsExactly("ada", "eve");
+        assertThatThrownBy(() -> sizes(bob, "team-pay/f")).matches(FILE_NOT_FOUND::matches);
+    }
+
+    @Test
     void deleting_either_group_leaves_the_files_of_the_other() {
         put(bob, "team/hr/f", 1);
         directory.createFolder(path("team/empty/"), bob);
