@@ -319,7 +319,7 @@ public final class Accounts {
     }
 
     /** Returns an account like {@link #lock}, and first stops all changes of its space. */
-    static Account lockWithSpace(Connection connection, String name) throws SQLException {
+    public static Account lockWithSpace(Connection connection, String name) throws SQLException {
         Spaces.stopChanges(connection, get(connection, name).name());
         return lock(connection, name);
     }

@@ -19,6 +19,9 @@ public final class LdapAccounts {
             SELECT FROM directory.provider_link JOIN directory.provider USING (kind, issuer)
              WHERE kind = 'ldap' AND account = ? AND NOT is_off
             """;
+    private static final String IS_NAME_OF_OTHER = """
+            SELECT FROM directory.provider_link JOIN directory.provider USING (kind, issuer)
+             WHERE kind = 'ldap' AND lower(provider_link.name) = ? AND account <> ? AND NOT is_off LIMIT 1""";
     private static final String KEEP_SESSION = "UPDATE directory.session SET credential = NULL WHERE id = ?::uuid";
     private static final String DELETE_PASSWORD =
             "DELETE FROM directory.credential WHERE account = ? AND kind IN ('password', 'link')";
@@ -42,6 +45,11 @@ public final class LdapAccounts {
     /** False while the provider is turned off, so that an administrator can regain an account with a link. */
     static boolean includes(Connection connection, UUID account) throws SQLException {
         return Sql.exists(connection, IS_LINKED, account);
+    }
+
+    /** Whether the person of another account has this account's name at the server. */
+    public static boolean hasNamesake(Connection connection, Account account) throws SQLException {
+        return Sql.exists(connection, IS_NAME_OF_OTHER, account.name(), account.id());
     }
 
     /** Throws FORBIDDEN if the account is linked. */

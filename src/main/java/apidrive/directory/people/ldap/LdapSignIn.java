@@ -4,16 +4,12 @@ import static apidrive.common.problem.Problem.PROVIDER_FAILED;
 import static apidrive.directory.people.provider.ProviderKind.LDAP;
 
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 import apidrive.common.batch.Bulkhead;
 import apidrive.common.sql.Database;
 import apidrive.directory.base.identity.Account;
-import apidrive.directory.people.account.Accounts;
-import apidrive.directory.people.provider.Group;
-import apidrive.directory.people.provider.Link;
 import apidrive.directory.people.provider.Person;
 import apidrive.directory.people.provider.ProviderAccounts;
 import apidrive.directory.people.provider.ProviderLinks;
@@ -42,28 +38,24 @@ public final class LdapSignIn implements PasswordSource {
 
     /** Throws PROVIDER_FAILED and BUSY; after a right password also what {@link ProviderAccounts#admit} does. */
     @Override
-    public Optional<Account> verify(String name, String password, String client) {
+    public Optional<Account> verify(Optional<String> typed, Optional<Account> account, String password,
+            String client) {
         return providers.findActive(LDAP).map(LdapProvider::new).flatMap(provider -> {
-            Optional<Link> link = new Accounts(database).findByName(name).flatMap(account ->
-                    links.of(account.id()).stream().filter(one -> one.kind() == LDAP).findFirst());
-            return bulkhead.run(() -> authenticate(provider, name, link, password))
+            Optional<String> linked = account.stream().flatMap(one -> links.of(one.id()).stream())
+                    .filter(link -> link.kind() == LDAP).map(link -> link.person().subject()).findFirst();
+            return bulkhead.run(() -> authenticate(provider, typed, linked, password))
                     .map(person -> new ProviderAccounts(database).admit(provider.stored(), person, client));
         });
     }
 
-    /** The name of a linked account stands for its person, even if the server has given that name to another. */
-    private Optional<Person> authenticate(LdapProvider provider, String name, Optional<Link> link, String password) {
+    private Optional<Person> authenticate(LdapProvider provider, Optional<String> typed, Optional<String> linked,
+            String password) {
         try (LdapServer server = provider.connect()) {
-            List<LdapPerson> found = link
-                    .map(known -> server.findBySubject(known.person().subject()).stream().toList())
-                    .orElseGet(() -> server.findByName(name));
-            if (found.size() != 1 || !found.get(0).isEnabled(clock.instant())
-                    || server.refusal(found.get(0), password).isPresent()) {
-                return Optional.empty();
-            }
-            Set<Group> earlier = link.or(() -> links.find(LDAP, found.get(0).subject()))
-                    .map(known -> known.person().groups()).orElse(Set.of());
-            return Optional.of(provider.describe(server, found.get(0), earlier));
+            return typed.map(server::findByName).filter(found -> found.size() == 1).map(found -> found.get(0))
+                    .or(() -> linked.flatMap(server::findBySubject))
+                    .filter(person -> person.isEnabled(clock.instant()) && server.refusal(person, password).isEmpty())
+                    .map(person -> provider.describe(server, person, links.find(LDAP, person.subject())
+                            .map(known -> known.person().groups()).orElse(Set.of())));
         } catch (LdapFailure e) {
             LOG.warn("a sign-in failed at the LDAP server reason={}", e.getMessage());
             throw PROVIDER_FAILED.because("your password cannot be checked, because " + provider.stored().name()

@@ -55,7 +55,7 @@ public final class ProviderAccounts {
 
     /**
      * Returns the account of a person who is signing in; creates it at the first sign-in. Its groups, its rights, its
-     * display name and its address follow the provider, and its credentials resume.
+     * names and its address follow the provider, and its credentials resume.
      *
      * <p>Throws FORBIDDEN, with a reason for the person, if the drive is not claimed, the person lacks the required
      * group, the account is disabled or was unlinked or deleted, or an account that is not linked has the person's
@@ -70,6 +70,7 @@ public final class ProviderAccounts {
             throw FORBIDDEN.because("only members of the group '" + provider.groups().required().orElseThrow().name()
                     + "' can use this drive; ask an administrator");
         }
+        Renames.follow(database, provider, person, client);
         Account account = database.inTransaction(connection -> admit(connection,
                 ProviderRow.lockActive(connection, provider, person), person, client))
                 .orElseThrow(() -> FORBIDDEN.because("this drive may have an account for you already, or had one; ask "
@@ -116,6 +117,7 @@ public final class ProviderAccounts {
      * lacks the required group loses all that the provider has given. Throws FORBIDDEN if the provider is turned off.
      */
     public void update(Provider provider, Person person) {
+        Renames.follow(database, provider, person, null);
         database.run(connection -> {
             ProviderRow row = ProviderRow.lockActive(connection, provider, person);
             if (Link.find(connection, provider.kind(), person.subject()).flatMap(Link::account).isPresent()) {

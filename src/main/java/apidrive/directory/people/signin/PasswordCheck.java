@@ -4,15 +4,18 @@ import java.text.Normalizer;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import apidrive.common.gate.Admission;
 import apidrive.common.sql.Database;
 import apidrive.common.text.LowerCase;
 import apidrive.directory.base.identity.Account;
 import apidrive.directory.base.identity.Audit;
+import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.secret.Argon2Hash;
 import apidrive.directory.base.secret.PasswordThrottle;
 import apidrive.directory.people.account.Accounts;
+import apidrive.directory.people.account.LdapAccounts;
 
 /** The only place that verifies a typed password: against its stored hash, or else at the source. Thread-safe. */
 record PasswordCheck(Database database, PasswordThrottle throttle, PasswordSource source) {
@@ -31,8 +34,9 @@ record PasswordCheck(Database database, PasswordThrottle throttle, PasswordSourc
     }
 
     /**
-     * Returns the account with this name or e-mail address; empty if there is none, if it is disabled, or if the
-     * password is wrong. Waits and throws like {@link PasswordThrottle#attempt}.
+     * Returns the account of the person with this name or e-mail address, here or at the source; empty if there is
+     * none, if it is disabled, or if the password is wrong.
+     * Waits and throws like {@link PasswordThrottle#attempt}.
      *
      * @param hasSignedIn whether the client has signed in to an account before. Such clients are a target of their
      *                    own, so they never wait for the guesses of others
@@ -41,17 +45,44 @@ record PasswordCheck(Database database, PasswordThrottle throttle, PasswordSourc
             Admission request) {
         Accounts accounts = new Accounts(database);
         Optional<Account> account = accounts.findByName(typedName).or(() -> accounts.findByEmail(typedName));
-        String name = account.map(Account::name).orElse(LowerCase.of(typedName.strip()));
-        String target = (account.filter(hasSignedIn).isPresent() ? "browsers of " : "account ") + name;
+        String typed = LowerCase.of(typedName.strip());
+        String prefix = prefix(account.filter(hasSignedIn).isPresent());
+        // A right password cancels the wrong ones of its target, so two people must never share one.
+        if (account.filter(Account::hasPassword).isEmpty()) {
+            return attempt(prefix + typed, account, password, client, request,
+                    () -> verifyAtSource(Optional.of(typed), account, password, client));
+        }
+        Account local = account.get();
+        return attempt(prefix + local.name(), account, password, client, request, () -> verifyStored(local, password))
+                .or(() -> typed.equals(local.name())
+                        && database.autocommit(connection -> LdapAccounts.hasNamesake(connection, local))
+                        ? attempt("namesake of " + typed, Optional.empty(), password, client, request,
+                                () -> verifyAtSource(Optional.of(typed), Optional.empty(), password, client))
+                        : Optional.empty());
+    }
+
+    /** Whether this is the password of the client's own account. Waits and throws like {@link #verify}. */
+    boolean isOwn(Identity identity, String password, String client) {
+        Optional<Account> account = identity.account().flatMap(new Accounts(database)::findById);
+        return account.flatMap(own -> attempt(prefix(identity.session().isPresent()) + own.name(), account, password,
+                client, Admission.NONE, () -> own.hasPassword() ? verifyStored(own, password)
+                        : verifyAtSource(Optional.empty(), account, password, client))
+                .filter(verified -> verified.account().id().equals(own.id()))).isPresent();
+    }
+
+    private static String prefix(boolean hasSignedIn) {
+        return hasSignedIn ? "browsers of " : "account ";
+    }
+
+    private Optional<Verified> attempt(String target, Optional<Account> account, String password, String client,
+            Admission request, Supplier<Optional<Verified>> check) {
         return throttle.attempt(target, password, client, request, () -> {
-            Optional<Verified> verified = account.filter(Account::hasPassword).isPresent()
-                    ? verifyStored(account.get(), password) : verifyAtSource(name, password, client);
-            if (verified.filter(one -> !one.account().isDisabled()).isPresent()) {
-                return verified;
+            Optional<Verified> verified = check.get().filter(one -> !one.account().isDisabled());
+            if (verified.isEmpty()) {
+                Audit.Actor actor = new Audit.Actor(account.map(Account::name).orElse("unknown"), client);
+                database.run(connection -> Audit.recordRefusedSignIn(connection, actor, "by password"));
             }
-            Audit.Actor actor = new Audit.Actor(account.isPresent() ? name : "unknown", client);
-            database.run(connection -> Audit.recordRefusedSignIn(connection, actor, "by password"));
-            return Optional.empty();
+            return verified;
         });
     }
 
@@ -61,9 +92,10 @@ record PasswordCheck(Database database, PasswordThrottle throttle, PasswordSourc
                 .map(stored -> new Verified(account, Optional.of(stored.id())));
     }
 
-    private Optional<Verified> verifyAtSource(String name, String password, String client) {
+    private Optional<Verified> verifyAtSource(Optional<String> typed, Optional<Account> account, String password,
+            String client) {
         hash(password);  // so that the response time does not reveal whether the account exists
-        return source.verify(name, password, client).map(account -> new Verified(account, Optional.empty()));
+        return source.verify(typed, account, password, client).map(found -> new Verified(found, Optional.empty()));
     }
 
     /** Returns what is stored of a password. */

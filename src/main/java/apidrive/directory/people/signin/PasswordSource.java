@@ -11,7 +11,9 @@ public interface PasswordSource {
      * Returns the account of the person, which it may create or update first; empty if the name or the password is
      * wrong. The caller holds no database connection, limits the guesses, and asks for the second factor.
      *
-     * @param name in lower case: the name of an account without a stored password, or else the text that was typed
+     * @param typed   the name that was typed, in lower case. It stands for the person who has it at the server, if
+     *                there is exactly one. Empty if a client that is signed in confirms its password
+     * @param account otherwise, the person of this account is meant
      */
-    Optional<Account> verify(String name, String password, String client);
+    Optional<Account> verify(Optional<String> typed, Optional<Account> account, String password, String client);
 }

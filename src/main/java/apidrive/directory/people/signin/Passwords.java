@@ -117,8 +117,7 @@ public final class Passwords {
 
     /** Throws FORBIDDEN unless this is the password of the client's account. */
     public void confirm(Identity identity, String password, String client) {
-        if (check.verify(identity.name(), password, client, account -> identity.session().isPresent(), Admission.NONE)
-                .filter(verified -> identity.account().equals(Optional.of(verified.account().id()))).isEmpty()) {
+        if (!check.isOwn(identity, password, client)) {
             throw FORBIDDEN.because("the current password is wrong");
         }
     }

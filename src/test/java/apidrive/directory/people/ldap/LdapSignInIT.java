@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -113,8 +114,31 @@ class LdapSignInIT extends Company {
         slapd.rename(dn, "uid=dorothy");
         slapd.modify(slapd.person(base, "dora"), "replace", "userPassword", "of the namesake");
 
-        signIn("dora", "of the namesake").is(401);
-        assertThat(browser("dorothy").ok("GET", "/api/drive/session").text("Account")).contains("dora");
+        runJob();
+
+        assertThat(account("dorothy").hasPassword()).isFalse();
+        assertThat(accountOf("dora", "of the namesake")).isEqualTo("dora2");
+        assertThat(accountOf("dorothy", PASSWORD)).isEqualTo("dorothy");
+        signIn("dora", PASSWORD).is(401);
+    }
+
+    @Test
+    void people_sign_in_with_their_names_at_the_server_although_other_accounts_have_them() {
+        invite(admin, "vera");
+        String dn = slapd.person(base, "uma", "mail: uma@example.org");
+        save();
+        TestClient first = browser("uma");
+        slapd.rename(dn, "uid=vera");
+        slapd.modify(slapd.person(base, "uma"), "replace", "userPassword", "of the namesake");
+
+        runJob();
+
+        assertThat(accountOf("uma", "of the namesake")).isEqualTo("uma2");
+        assertThat(accountOf("vera", PASSWORD)).isEqualTo("uma");
+        assertThat(accountOf("uma@example.org", PASSWORD)).isEqualTo("uma");
+        assertThat(accountOf("vera", TestAccounts.PASSWORD)).isEqualTo("vera");
+        first.json("POST", ROUTE, "Password", "of the namesake").is(403);
+        first.ok("POST", ROUTE, "Password", PASSWORD);
     }
 
     @Test
@@ -230,7 +254,8 @@ class LdapSignInIT extends Company {
         LdapSignIn source = new LdapSignIn(database, new Providers(database, masterKey), node::now);
         slapd.signal("STOP");
         CompletableFuture<?>[] attempts = IntStream.range(0, 40).mapToObj(any -> CompletableFuture.supplyAsync(
-                () -> source.verify("nora", "wrong", null), task -> new Thread(task).start()))
+                () -> source.verify(Optional.of("nora"), Optional.empty(), "wrong", null),
+                task -> new Thread(task).start()))
                 .toArray(CompletableFuture<?>[]::new);
         try {
             Awaitility.await().until(() -> TestThreads.in("Bulkhead.acquire").size() > 20);
@@ -290,6 +315,11 @@ class LdapSignInIT extends Company {
             assertThat(admin.json("POST", "ldap/test", changed).is(400).text()).contains("enter the bind password");
             assertThat(admin.json("PUT", "ldap", changed).is(400).text()).contains("enter the bind password");
         }
+    }
+
+    private static String accountOf(String name, String password) {
+        return TestClient.of(node).ok("POST", "/api/drive/session", "Name", name, "Password", password).text("Account")
+                .orElseThrow();
     }
 
     private Reply test(Object... changes) {

@@ -64,7 +64,7 @@ class ProviderAccountsTest {
     private final ProviderAccounts people = new ProviderAccounts(runner);
     private final ProviderLinks links = new ProviderLinks(runner);
     private final Passwords passwords = new Passwords(runner, Instant::now,
-            (name, password, client) -> Optional.empty(),
+            (typed, named, password, client) -> Optional.empty(),
             new SecondFactors(runner, new MasterKey(new byte[32]), Instant::now),
             new PasswordThrottle(runner, Instant::now));
     private Audit.Actor root;
@@ -121,6 +121,20 @@ class ProviderAccountsTest {
         accounts.delete("ada", root);
 
         assertThat(admit("1", "ada@thief.example").name()).isEqualTo("ada2");
+    }
+
+    @Test
+    void a_name_from_the_provider_follows_it_where_that_is_possible() {
+        Stream.of("ada", "bob", "eve", "kim").forEach(name -> admit(name + "-id", name));
+        runner.run(connection -> Accounts.rename(connection, "bob", "chosen", root));
+        database.update("UPDATE directory.space SET key_id = decode(md5(''), 'hex') WHERE name = 'eve'");
+
+        assertThat(admit("ada-id", "King@example.org").name()).isEqualTo("king");
+        assertThat(admit("kim-id", "ada").name()).isEqualTo("kim");
+        assertThat(admit("ada-id", "ada").name()).isEqualTo("ada");
+        assertThat(admit("ada-id", "root").name()).isEqualTo("ada");
+        assertThat(admit("bob-id", "robert").name()).isEqualTo("chosen");
+        assertThat(admit("eve-id", "eva").name()).isEqualTo("eve");
     }
 
     @Test
