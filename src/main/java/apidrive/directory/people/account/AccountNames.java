@@ -63,9 +63,14 @@ public final class AccountNames {
     /** Throws NAME_TAKEN unless a name is free, and is no other e-mail address than {@code ownAddress}. */
     static void requireFree(Connection connection, String name, Optional<String> ownAddress) throws SQLException {
         if (!isFree(connection, name)
-                || !ownAddress.equals(Optional.of(name)) && Sql.exists(connection, IS_ADDRESS, name)) {
+                || !ownAddress.equals(Optional.of(name)) && isAddress(connection, name)) {
             throw taken(name);
         }
+    }
+
+    /** Whether an account has this text as its e-mail address. */
+    public static boolean isAddress(Connection connection, String name) throws SQLException {
+        return Sql.exists(connection, IS_ADDRESS, name);
     }
 
     static ProblemException taken(String name) {

@@ -88,9 +88,11 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         if (Sql.first(connection, COUNT_LINKS, row -> row.getLong(1)).orElseThrow() > MAX_LINKS) {
             throw FORBIDDEN.because("this drive has too many accounts; ask an administrator");
         }
-        Account account = Accounts.create(connection, Accounts.Draft.person(
-                Accounts.freeName(connection, Names.ofPerson(person)), person.displayName(), Optional.empty()),
-                actor);
+        String wanted = Names.ofPerson(person);
+        String name = AccountNames.mayRegister(connection, wanted) && !AccountNames.isAddress(connection, wanted)
+                ? wanted : Accounts.freeName(connection, Names.stem(person));
+        Account account = Accounts.create(connection,
+                Accounts.Draft.person(name, person.displayName(), Optional.empty()), actor);
         Origins.setProvider(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), provider.id());
         return setAccount(person, Optional.of(account.id()), Optional.empty());
     }

@@ -15,8 +15,13 @@ final class Names {
     private Names() {
     }
 
-    /** Returns {@code ada} for {@code Ada@example.org}, or for the address if the user name gives nothing. */
+    /** Returns the user name in lower case if an account can have it, also with @ or spaces; or else its stem. */
     static String ofPerson(Person person) {
+        return Account.parseName(person.name()).orElseGet(() -> stem(person));
+    }
+
+    /** Returns {@code ada} for {@code Ada@example.org}, or for the address if the user name gives nothing. */
+    static String stem(Person person) {
         return derive(person.name().split("@", 2)[0]).or(() -> person.email().flatMap(address ->
                 derive(address.split("@", 2)[0]))).orElse("user");
     }

@@ -139,7 +139,7 @@ public final class ProviderAccounts {
 
     private static Optional<String> find(Connection connection, String sql, Link link) throws SQLException {
         Person person = link.person();
-        return Sql.first(connection, sql, row -> row.getString(1), Names.ofPerson(person), person.email().orElse(null),
+        return Sql.first(connection, sql, row -> row.getString(1), Names.stem(person), person.email().orElse(null),
                 link.kind().text(), person.issuer());
     }
 }

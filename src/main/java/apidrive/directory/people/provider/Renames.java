@@ -68,7 +68,8 @@ final class Renames {
 
     /** The name may have the number that {@link Accounts#freeName} adds. */
     private static boolean hasNameOfProvider(Link link) {
-        return link.account().filter(name -> name.matches(Pattern.quote(Names.ofPerson(link.person())) + "\\d*")
-                && !AccountNames.isReserved(name)).isPresent();
+        return link.account().filter(name -> name.equals(Names.ofPerson(link.person()))
+                        || name.matches(Pattern.quote(Names.stem(link.person())) + "\\d*"))
+                .filter(name -> !AccountNames.isReserved(name)).isPresent();
     }
 }

@@ -84,10 +84,10 @@ class ProviderAccountsTest {
     void the_first_sign_in_creates_the_account_and_its_groups() {
         Account ada = admit("1", "Ada@example.org", "/Sales/Europe", "admins", "0b1c2d3e-0000-4000-8000-123456789abc");
 
-        assertThat(ada.name()).isEqualTo("ada");
+        assertThat(ada.name()).isEqualTo("ada@example.org");
         assertThat(ada.isAdministrator()).isTrue();
         assertThat(accounts.all().filter(Account::isGroup).map(Account::name)).containsExactly("sales-europe");
-        assertThat(accounts.get("sales-europe").members()).containsExactly("ada");
+        assertThat(accounts.get("sales-europe").members()).containsExactly("ada@example.org");
         assertThat(database.texts("SELECT secret FROM directory.provider")).singleElement().asString()
                 .doesNotContain("hush");
     }
@@ -120,7 +120,14 @@ class ProviderAccountsTest {
         localAdministrator("ada", root);
         accounts.delete("ada", root);
 
-        assertThat(admit("1", "ada@thief.example").name()).isEqualTo("ada2");
+        assertThat(admit("1", "Ada").name()).isEqualTo("ada2");
+    }
+
+    @Test
+    void a_user_name_that_is_the_address_of_another_account_is_not_taken_over() {
+        accounts.create(Accounts.Draft.person("boss", Optional.empty(), Optional.of("ceo@example.org")), root);
+
+        assertThat(admit("1", "CEO@example.org").name()).isEqualTo("ceo");
     }
 
     @Test
@@ -129,7 +136,7 @@ class ProviderAccountsTest {
         runner.run(connection -> Accounts.rename(connection, "bob", "chosen", root));
         database.update("UPDATE directory.space SET key_id = decode(md5(''), 'hex') WHERE name = 'eve'");
 
-        assertThat(admit("ada-id", "King@example.org").name()).isEqualTo("king");
+        assertThat(admit("ada-id", "Ada King").name()).isEqualTo("ada king");
         assertThat(admit("kim-id", "ada").name()).isEqualTo("kim");
         assertThat(admit("ada-id", "ada").name()).isEqualTo("ada");
         assertThat(admit("ada-id", "root").name()).isEqualTo("ada");
@@ -147,7 +154,7 @@ class ProviderAccountsTest {
 
         accounts.delete("ada", thief);
 
-        assertThat(admit("1", "ada@thief.example").name()).isEqualTo("ada2");
+        assertThat(admit("1", "Ada").name()).isEqualTo("ada2");
     }
 
     @Test
