@@ -35,8 +35,8 @@ record PasswordCheck(Database database, PasswordThrottle throttle, PasswordSourc
 
     /**
      * Returns the account of the person with this name or e-mail address, here or at the source; empty if there is
-     * none, if it is disabled, or if the password is wrong.
-     * Waits and throws like {@link PasswordThrottle#attempt}.
+     * none, if it is disabled, or if the password is wrong. Waits and throws like
+     * {@link PasswordThrottle#attempt}.
      *
      * @param hasSignedIn whether the client has signed in to an account before. Such clients are a target of their
      *                    own, so they never wait for the guesses of others

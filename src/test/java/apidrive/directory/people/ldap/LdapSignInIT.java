@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -111,12 +112,13 @@ class LdapSignInIT extends Company {
         String dn = slapd.person(base, "dora");
         save();
         browser("dora");
+        UUID id = account("dora").id();
         slapd.rename(dn, "uid=dorothy");
         slapd.modify(slapd.person(base, "dora"), "replace", "userPassword", "of the namesake");
 
         runJob();
 
-        assertThat(account("dorothy").hasPassword()).isFalse();
+        assertThat(account("dorothy").id()).isEqualTo(id);
         assertThat(accountOf("dora", "of the namesake")).isEqualTo("dora2");
         assertThat(accountOf("dorothy", PASSWORD)).isEqualTo("dorothy");
         signIn("dora", PASSWORD).is(401);
