@@ -4,7 +4,6 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-
 import apidrive.api.sync.ocs.Ocs;
 import apidrive.common.problem.Problem;
 import apidrive.common.wire.Document;
