@@ -39,9 +39,9 @@ import org.junit.jupiter.api.Test;
 /** Ada manages the group team, Bob is an editor there, and Eve a viewer. */
 class RestrictedFoldersTest extends RowsOnly {
     private static final String MOUNTS = """
-            SELECT space.name || '/' || COALESCE(path, '') || mount.name
+            SELECT space.name || '/' || COALESCE(located.path, '') || mount.name
               FROM directory.mount JOIN directory.space USING (space)
-              LEFT JOIN directory.locate(space, parent) ON true""";
+              LEFT JOIN directory.locate(space, parent) AS located ON true""";
     private static final String TABLES_OF_SPACES = """
             SELECT table_name::text FROM information_schema.columns JOIN information_schema.tables
                    USING (table_schema, table_name)
