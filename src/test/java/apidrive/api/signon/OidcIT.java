@@ -223,12 +223,13 @@ class OidcIT {
         provider.put("2", "beatrice");
         provider.put("3", "bea");
 
-        assertThat(signIn("2").read(FILES + "bea/diary")).isEqualTo("mine");
+        assertThat(signIn("2").read(FILES + "beatrice/diary")).isEqualTo("mine");
         assertThat(signIn("3").status("GET", FILES + "bea/diary")).isEqualTo(404);
-        assertThat(addressOf("bea")).isEqualTo("beatrice@example.org");
+        assertThat(signIn("3").status("GET", FILES + "beatrice/diary")).isEqualTo(404);
+        assertThat(addressOf("beatrice")).isEqualTo("beatrice@example.org");
         provider.set("userInfo", new Document().with("email", "boss@example.org").with("email_verified", false));
         signIn("2");
-        assertThat(addressOf("bea")).isEqualTo("beatrice@example.org");
+        assertThat(addressOf("beatrice")).isEqualTo("beatrice@example.org");
     }
 
     @Test
