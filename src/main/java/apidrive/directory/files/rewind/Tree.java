@@ -67,7 +67,8 @@ final class Tree implements AutoCloseable {
              ORDER BY (is_chosen AND ended_at = times[1]) IS NOT TRUE, origin DESC, version DESC LIMIT 1""";
     /**
      * Follows a table {@code touched} that has entries, each with the sorted {@code times} of the actor's changes, and
-     * with the times at which any rewind has written versions, as {@code rewound}.
+     * with the times at which any rewind has written versions, as {@code rewound}. A folder that the actor has created
+     * again, after another actor had deleted it for good, has no place to go {@code back} to.
      */
     private static final String NODES = """
             SELECT touched.entry, times[1] AS touched_at, is_chosen,
@@ -93,12 +94,14 @@ final class Tree implements AutoCloseable {
              CROSS JOIN LATERAL (SELECT parent, key, until FROM directory.placement
                                   WHERE space = here AND entry = touched.entry AND parent <> bin
                                   ORDER BY since DESC LIMIT 1) AS last
-              LEFT JOIN LATERAL (SELECT parent, version FROM directory.entry
+              LEFT JOIN LATERAL (SELECT parent, version, created_at FROM directory.entry
                                   WHERE space = here AND entry = touched.entry LIMIT 1) AS present ON true
               LEFT JOIN LATERAL (SELECT parent, key, until FROM directory.placement
                                   WHERE space = here AND entry = touched.entry AND since <> ALL (times)
                                     AND (since < times[1] OR NOT is_chosen)
-                                  ORDER BY since DESC LIMIT 1) AS back ON true
+                                  ORDER BY since DESC LIMIT 1) AS back
+                ON (present.created_at = ANY (times) AND back.until <= present.created_at
+                    AND back.until <> ALL (times)) IS NOT TRUE
               LEFT JOIN LATERAL (%s) AS was ON true"""
             .formatted(Comparison.differ("here", "touched.entry", "was.version, present.version"), VERSION);
     /**

@@ -296,6 +296,41 @@ class UndoTest extends RewindFixture {
     }
 
     @Test
+    void the_undo_of_an_undo_removes_a_folder_that_had_been_deleted_for_good() {
+        Instant start = moment;
+        move(bob, "ada/w/d/", "ada/w/e/");
+        delete(bob, "e/");
+        trash.delete("ada", items(ada).get(0).number(), ada);
+        deleteExpiredTrash();
+        Map<String, Long> before = tree();
+        Rewind undo = undo(BOB);
+        assertThat(tree()).containsKey("w/d/");
+
+        moment = undo.undoMoment();
+        undo(by(undo.id().toString()));
+        assertThat(tree()).isEqualTo(before);
+
+        moment = start;
+        undo(BOB);
+        assertThat(tree()).containsKey("w/d/");
+    }
+
+    @Test
+    void the_undo_of_a_rewind_removes_a_folder_that_had_been_deleted_for_good() {
+        delete(bob, "d/");
+        trash.delete("ada", items(ada).get(0).number(), ada);
+        deleteExpiredTrash();
+        Map<String, Long> before = tree();
+        Rewind rewind = rewind("ada/", moment);
+        assertThat(tree()).containsKey("w/d/");
+
+        moment = rewind.undoMoment();
+        undo(by(rewind.id().toString()));
+
+        assertThat(tree()).isEqualTo(before);
+    }
+
+    @Test
     void an_undo_can_be_limited_to_a_folder() {
         put(bob, "ada/w/a", 11);
         put(bob, "ada/w/d/b", 12);
