@@ -17,20 +17,17 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.files.change.Change;
+import apidrive.directory.files.change.MountRule;
 import apidrive.directory.files.change.Renames;
 import apidrive.directory.files.lookup.PathLookup;
+import apidrive.directory.files.lookup.PathLookup.Found;
+import apidrive.directory.files.rows.EntryRows;
 
 /**
  * Renames, moves and declines the mounts of a caller with an account. No file changes by that. Methods throw
  * FILE_NOT_FOUND for an unknown mount, and FORBIDDEN. Thread-safe.
  */
 public record MountChanges(Database database, Caller caller) {
-    private static final String IS_TAKEN = """
-            WITH given AS (SELECT ?::integer AS space, ?::bigint AS folder, ?::text COLLATE "C" AS name)
-            SELECT FROM given JOIN directory.entry USING (space) WHERE parent = folder AND key IN (name, name || '/')
-             UNION ALL
-            SELECT FROM given JOIN directory.mount USING (space, name)
-             WHERE COALESCE(parent, ?) = folder AND target <> ? AND NOT is_declined""";
     private static final String PLACE = """
             UPDATE directory.mount SET parent = NULLIF(?::bigint, ?), name = ?, is_declined = false
              WHERE space = ? AND target = ?""";
@@ -60,9 +57,10 @@ public record MountChanges(Database database, Caller caller) {
         }
         database.run(connection -> {
             MountSpace space = MountSpace.lock(connection, to.space());
-            long parent = PathLookup.require(connection, to, caller).last();
+            Found found = PathLookup.require(connection, to, caller);
+            long parent = found.last();
             String chosen = name.orElse(mount.name());
-            if (isTaken(connection, space, parent, chosen, id)) {
+            if (isTaken(connection, found, chosen, id)) {
                 if (name.isPresent() || mount.state() != Mount.State.DECLINED) {
                     throw Change.exists(to.child(chosen));
                 }
@@ -110,8 +108,9 @@ public record MountChanges(Database database, Caller caller) {
         }
     }
 
-    private static boolean isTaken(Connection connection, MountSpace space, long folder, String name, long id)
-            throws SQLException {
-        return Sql.exists(connection, IS_TAKEN, space.number(), folder, name, space.top(), id);
+    private static boolean isTaken(Connection connection, Found folder, String name, long id) throws SQLException {
+        return EntryRows.find(connection, folder.space(), folder.last(), name).isPresent()
+                || EntryRows.find(connection, folder.space(), folder.last(), name + "/").isPresent()
+                || MountRule.find(connection, folder, name).filter(other -> other != id).isPresent();
     }
 }

@@ -293,16 +293,10 @@ public final class Change {
         FilePath path = target.path();
         List<Long> entries = new ArrayList<>(target.found().entries());
         requireUnlocked(target, path.first(entries.size() - 1));
-        if (target.isMountName()) {
-            throw takenByMount(path.first(entries.size()));
-        }
+        target.mounts().requireCreatable(target.found(), caller);
         PendingRows created = new PendingRows(target.found().space());
         for (long entry : target.newEntries()) {
             FilePath next = path.first(entries.size());
-            if (caller.session().isEmpty() && target.formerMountPaths().contains(next.toString())) {
-                throw FILE_EXISTS.because("a restricted folder was at '" + next + "' until lately, and its files must "
-                        + "not reach the whole group; to have an open folder there, create it in the browser");
-            }
             created.insert(new EntryRows.NewEntry(entry, entries.get(entries.size() - 1), next, caller));
             entries.add(entry);
         }
@@ -364,9 +358,7 @@ public final class Change {
         PathLookup.find(connection(), path, caller).require(Right.SEE);
         encryption.requireNames(path);
         Found folder = folder(path.parent());
-        if (EntryRows.isMountName(connection(), folder, path.name())) {
-            throw takenByMount(path);
-        }
+        MountRule.requireFree(connection(), folder, path);
         return folder;
     }
 
@@ -381,11 +373,6 @@ public final class Change {
     Optional<FileVersion> current(int space, EntryRows.Locked entry, String name) throws SQLException {
         return entry.version().isEmpty() ? Optional.empty()
                 : FileRows.find(connection(), space, entry.entry(), entry.version().get(), name);
-    }
-
-    private static RuntimeException takenByMount(FilePath path) {
-        return FILE_EXISTS.because("'" + path.name() + "' is the name of a group, a share or a restricted folder "
-                + "there; choose another name, or rename or remove that one in the browser");
     }
 
     public static RuntimeException exists(FilePath path) {

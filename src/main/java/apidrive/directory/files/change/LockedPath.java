@@ -35,12 +35,10 @@ import apidrive.directory.files.version.FileVersion;
  * @param hasOlderVersions whether the file has more than its current version
  * @param hasAcl           whether the current version has an S3 ACL
  * @param wasRenamed       whether a file of this name has just got a temporary one, so that a write may be a save
- * @param isMountName      whether a mount has the first name of the path that does not exist
- * @param formerMountPaths the paths that restricted folders have left lately, if a folder of this path is missing
  */
 public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule encryption,
         boolean isManager, boolean leavesNoHistory, boolean hasOlderVersions, boolean hasAcl, boolean wasRenamed,
-        boolean isMountName, List<String> formerMountPaths) {
+        MountRule mounts) {
     private static final String LOCK = """
             SELECT %s, owner.*,
                    ARRAY(SELECT nextval('directory.entry_entry_seq') FROM unnest(missing_keys)) AS new_entries,
@@ -54,18 +52,14 @@ public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule 
                        AND entry = last AND version = file_version) AS has_acl,
                    (SELECT true FROM directory.place WHERE parent = last AND space = found.space
                        AND key = missing_keys[1] AND is_backup AND until > ? LIMIT 1) AS was_renamed,
-                   (SELECT true FROM directory.mount WHERE space = found.space AND name = rtrim(missing_keys[1], '/')
-                       AND COALESCE(parent, entries[1]) = last AND NOT is_declined LIMIT 1) AS is_mount_name,
-                   ARRAY(SELECT path FROM directory.former_mount_path
-                          WHERE space = found.space AND ends_at > now()
-                            AND right(missing_keys[1], 1) = '/') AS former_mount_paths
+                   %s
               FROM %s
              CROSS JOIN LATERAL (SELECT entries[cardinality(entries)]) AS deepest (last)
               LEFT JOIN LATERAL (SELECT key_id, s3_history,
                                         'account ' || account = ANY (own_subjects) AS is_member,
                                         'manager ' || account = ANY (own_subjects) AS is_manager
                                    FROM directory.space WHERE space = found.space LIMIT 1) AS owner ON true"""
-            .formatted(PathState.COLUMNS, PathState.FROM);
+            .formatted(PathState.COLUMNS, MountRule.COLUMNS, PathState.FROM);
 
     /** Looks up paths and locks their files, with one statement if there is no file, and otherwise with two. */
     static Map<Request, LockedPath> lock(Connection connection, Collection<Request> requests, Instant now)
@@ -90,7 +84,7 @@ public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule 
                 EncryptionRule.of(row.getBytes("key_id")),
                 row.getBoolean("is_manager") && !caller.limit().isLimited(), row.getBoolean("leaves_no_history"),
                 row.getBoolean("has_older_versions"), row.getBoolean("has_acl"), row.getBoolean("was_renamed"),
-                row.getBoolean("is_mount_name"), Sql.list(row, "former_mount_paths", String.class));
+                MountRule.read(row));
     }
 
     /** A caller without any right is refused after one statement, so the time does not reveal that a file exists. */

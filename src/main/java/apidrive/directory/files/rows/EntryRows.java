@@ -27,8 +27,6 @@ public final class EntryRows {
             INSERT INTO directory.right (entry, subject, space, is_recursive,
                                         may_see, may_read, may_add, may_change, may_delete)
             SELECT *, ?, false, true, true, true, true, true FROM unnest(?::bigint[], ?::text[])""";
-    private static final String IS_MOUNT_NAME =
-            "SELECT FROM directory.mount WHERE space = ? AND name = ? AND COALESCE(parent, ?) = ? AND NOT is_declined";
     private static final String LOCK_FOR_ANNOTATION =
             "SELECT FROM directory.entry WHERE space = ? AND entry = ? FOR NO KEY UPDATE";
     private static final String FIND = "SELECT entry FROM directory.entry WHERE space = ? AND parent = ? AND key = ?";
@@ -119,12 +117,6 @@ public final class EntryRows {
 
     public static Optional<Long> find(Connection connection, int space, long parent, String key) throws SQLException {
         return Sql.first(connection, FIND, row -> row.getLong(1), space, parent, key);
-    }
-
-    /** Whether a mount in a folder has this name, which has no slash. */
-    public static boolean isMountName(Connection connection, PathLookup.Found folder, String name)
-            throws SQLException {
-        return Sql.exists(connection, IS_MOUNT_NAME, folder.space(), name, folder.entries().get(0), folder.last());
     }
 
     /** Waits for other changes of an entry, but lets them add to a folder. Throws FILE_NOT_FOUND if it is gone. */
