@@ -112,7 +112,8 @@ public final class Mounts {
         } else {
             withoutMount.add(target.get());
         }
-        if (result.getBoolean("is_behind") && !result.getBoolean("is_encrypted")) {
+        boolean isListed = !result.getBoolean("is_encrypted") && row.filter(MountRow::isDeclined).isEmpty();
+        if (isListed && result.getBoolean("is_behind")) {
             spacesBehind.add(result.getString("space_name"));
         }
     }
