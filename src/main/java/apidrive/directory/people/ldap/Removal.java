@@ -34,7 +34,7 @@ final class Removal {
         }
     }
 
-    /** Counts the memberships that the server has given to a person whom it still has. */
+    /** Counts the memberships that come from the LDAP server, for a person who is still listed there. */
     void countMemberships(Link link, Set<UUID> lostGroups) {
         memberships += link.given().groups().size();
         if (!lostGroups.isEmpty()) {
