@@ -5,7 +5,7 @@ import { drive, onAnswer, send } from './http.js';
 import { batches } from './paging.js';
 
 /** The members of answers that have short names. */
-const MEMBERS = new Set(['Space', 'Account', 'Actor', 'ModifiedBy', 'DeletedBy', 'Sender', 'Owner']);
+const MEMBERS = new Set(['Space', 'Account', 'Actor', 'ModifiedBy', 'DeletedBy', 'Sender']);
 const SHORT_NAME = /^(?!link )[a-z0-9][a-z0-9._@ -]{0,63}$/;
 const MAX_NAMES = 20; // in one request, whose address must stay short
 const known = new Map();

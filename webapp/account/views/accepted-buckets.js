@@ -1,6 +1,6 @@
 // The buckets of other people and groups to which the account's access keys write.
 
-import { displayName } from '../../shared/display-names.js';
+import { displayName, learnNames } from '../../shared/display-names.js';
 import { el } from '../../shared/dom.js';
 import { button, confirmAction, field, form, openDialog, submit, VERBATIM } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
@@ -12,6 +12,7 @@ const BUCKETS = drive('account/accepted-buckets');
 /** Returns the section that lists, accepts and removes buckets. */
 export async function acceptedBuckets(reload) {
   const buckets = await send('GET', BUCKETS);
+  await learnNames(buckets.map(({ Owner }) => Owner));
   return el('section', { class: 'part' },
     el('div', { class: 'head' },
       el('div', {}, el('h2', {}, 'Buckets of others'),
