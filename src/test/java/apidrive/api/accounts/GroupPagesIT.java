@@ -5,36 +5,28 @@ import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-import apidrive.api.pages.PageBrowser;
+import apidrive.api.pages.OwnNodePageFixture;
 import apidrive.app.TestNode;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** Roles and a departure in the browser. Mara's role changes, and at last she is an administrator. */
-class GroupPagesIT {
+class GroupPagesIT extends OwnNodePageFixture {
     private static final String MARA = "/api/admin/accounts/marketing/members/mara?role=";
 
-    @TempDir
-    static Path folder;
-    private static TestNode node;
-    private static PageBrowser browser;
     private static TestClient admin;
     private static TestClient tom;
 
     @BeforeAll
     static void signIn() {
-        browser = new PageBrowser(folder);
         node = TestNode.start(Map.of());
         admin = TestAccounts.administrator(node);
         tom = invite(admin, "tom");
@@ -47,16 +39,9 @@ class GroupPagesIT {
             tom.ok("POST", FILES + space + "/draft.txt?trash");
             TestFiles.createLink(tom, space + "/plan.txt");
         }
-        browser.size(1280, 900);
         browser.open(node.uri("/account/"));
         browser.type("name", "mara", Keys.TAB, PASSWORD, Keys.ENTER);
         browser.awaitText("marketing");
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
     }
 
     @Test

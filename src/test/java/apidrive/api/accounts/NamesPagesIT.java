@@ -4,35 +4,26 @@ import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestFiles.FILES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.Map;
 
-import apidrive.api.pages.PageBrowser;
+import apidrive.api.pages.OwnNodePageFixture;
 import apidrive.app.TestNode;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** The pages show display names. All short names have "zz", so that a test finds any that a page shows. */
-class NamesPagesIT {
+class NamesPagesIT extends OwnNodePageFixture {
     private static final String ACCOUNTS = "/api/admin/accounts/";
     private static final String TEAM = "zz%20team@koln";
 
-    @TempDir
-    static Path folder;
-    private static TestNode node;
-    private static PageBrowser browser;
     private static TestClient admin;
 
     @BeforeAll
     static void signIn() {
-        browser = new PageBrowser(folder);
         node = TestNode.start(Map.of());
         admin = TestAccounts.administrator(node);
         TestAccounts.appoint(admin, "zzmara");
@@ -48,21 +39,9 @@ class NamesPagesIT {
         admin.ok("PUT", ACCOUNTS + "zzmara", "DisplayName", "Mara Lind", "Name", "zz mara@example.org");
         admin.ok("PUT", ACCOUNTS + "zztom", "DisplayName", "Tom Bäcker", "Name", "zzthomas");
         admin.ok("PUT", ACCOUNTS + "zzteam", "DisplayName", "Projekte Köln", "Name", "zz team@koln");
-        browser.size(1280, 900);
         browser.open(node.uri("/account/"));
         browser.type("name", "ZZ Mara@example.org", Keys.TAB, PASSWORD, Keys.ENTER);
         browser.awaitText("Projekte Köln");
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
-    }
-
-    @AfterEach
-    void noScriptFailed() {
-        browser.assertNoScriptFailed();
     }
 
     @Test

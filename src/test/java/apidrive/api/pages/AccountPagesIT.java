@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -28,31 +27,23 @@ import com.google.zxing.ReaderException;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.qrcode.decoder.Decoder;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.LifecycleRule;
 
 /** The pages for accounts, people and links in a real browser, on a node that is closed to the public. */
-class AccountPagesIT {
+class AccountPagesIT extends OwnNodePageFixture {
     private static final String PASSWORD = "blue heron at dawn";
     private static final String MARKUP = "<img src=x> #1?.txt";
 
-    @TempDir
-    private static Path folder;
-    private static TestNode node;
-    private static PageBrowser browser;
     private static String mara;
 
     @BeforeAll
     static void start() {
-        browser = new PageBrowser(folder);
         String port = Integer.toString(Ports.next());
         node = TestNode.start(Map.of("port", port, "url", "http://127.0.0.1:" + port,
                 "public-access", "none", "registration", "true"));
@@ -62,25 +53,10 @@ class AccountPagesIT {
         }
     }
 
-    @AfterAll
-    static void stop() {
-        if (browser != null) {
-            browser.close();
-        }
-        if (node != null) {
-            node.close();
-        }
-    }
-
     @BeforeEach
     void forgetSession() {
         browser.size(1280, 900);
         browser.driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
-    }
-
-    @AfterEach
-    void noScriptFailed() {
-        browser.assertNoScriptFailed();
     }
 
     @Test

@@ -10,7 +10,6 @@ import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -19,35 +18,19 @@ import apidrive.api.sync.login.LoginFlow;
 import apidrive.app.TestNode;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFactor;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** The pages that confirm a sign-in, erase a device, and show who read what, in a real browser. */
-class CredentialPagesIT {
+class CredentialPagesIT extends OwnNodePageFixture {
     private static final String LAPTOP = "ada-laptop (Linux)";
-
-    @TempDir
-    private static Path folder;
-    private static TestNode node;
-    private static PageBrowser browser;
 
     @BeforeAll
     static void start() {
         node = TestNode.startWithMovableClock(Map.of());
-        browser = new PageBrowser(folder);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
-        if (browser != null) {
-            browser.close();
-        }
     }
 
     @Test

@@ -45,7 +45,7 @@ public final class PageBrowser extends Browser {
     }
 
     /** The link or secret that a dialog offers to copy. */
-    String copyFieldValue() {
+    public String copyFieldValue() {
         return awaitElement(By.cssSelector("dialog input[readonly]")).getDomProperty("value");
     }
 

@@ -7,7 +7,6 @@ import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.Map;
 
 import apidrive.app.TestNode;
@@ -16,39 +15,25 @@ import apidrive.testing.TestClient;
 import apidrive.testing.TestDesktop;
 import apidrive.testing.TestReceiver;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** The Storage page and the admin overview in a real browser, with a real member and bucket. */
-class StoragePageIT {
-    @TempDir
-    private static Path folder;
-    private static PageBrowser browser;
-    private static TestNode node;
+class StoragePageIT extends OwnNodePageFixture {
     private static TestBucket bucket;
 
     @BeforeAll
     static void start() {
-        browser = new PageBrowser(folder);
         node = TestNode.start(TestDesktop.nodeSettings(TestBucket.SETTINGS));
         bucket = new TestBucket(node);
     }
 
     @AfterAll
-    static void stop() {
-        if (node != null) {
-            browser.close();
+    static void closeBucket() {
+        if (bucket != null) {
             bucket.close();
-            node.close();
         }
-    }
-
-    @AfterEach
-    void noScriptFailed() {
-        browser.assertNoScriptFailed();
     }
 
     @Test

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -15,36 +14,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import apidrive.api.pages.PageBrowser;
+import apidrive.api.pages.OwnNodePageFixture;
 import apidrive.api.pages.proxy.FaultProxy;
 import apidrive.app.TestNode;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.interactions.Actions;
 
 /** The rewind on the Files page. Mara wrote her files three days ago, and damaged them yesterday. */
-class RewindPageIT {
+class RewindPageIT extends OwnNodePageFixture {
     private static final String FILES = TestFiles.FILES + "mara/";
     /** In this time zone it is about noon, so no day ends during the tests. */
     private static final ZoneOffset ZONE = ZoneOffset.ofHours(12 - LocalTime.now(ZoneOffset.UTC).getHour());
 
-    @TempDir
-    static Path folder;
-    private static TestNode node;
-    private static PageBrowser browser;
     private static TestClient mara;
     private static Instant beforeDamage;
 
     @BeforeAll
     static void damageFiles() {
-        browser = new PageBrowser(folder);
         node = TestNode.startWithMovableClock(Map.of());
         node.advanceClock(Duration.ofDays(-3));
         TestClient administrator = TestAccounts.administrator(node);
@@ -68,25 +59,9 @@ class RewindPageIT {
 
         browser.driver.executeCdpCommand("Emulation.setTimezoneOverride",
                 Map.of("timezoneId", "Etc/GMT%+d".formatted(-ZONE.getTotalSeconds() / 3_600)));
-        browser.size(1280, 900);
         browser.open(node.uri("/account/"));
         browser.type("name", "mara", Keys.TAB, PASSWORD, Keys.ENTER);
         browser.awaitText("Songs");
-    }
-
-    @AfterAll
-    static void stop() {
-        if (browser != null) {
-            browser.close();
-        }
-        if (node != null) {
-            node.close();
-        }
-    }
-
-    @AfterEach
-    void noScriptFailed() {
-        browser.assertNoScriptFailed();
     }
 
     @Test

@@ -9,14 +9,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
-import apidrive.api.pages.PageBrowser;
+import apidrive.api.pages.OwnNodePageFixture;
 import apidrive.api.pages.proxy.FaultProxy;
 import apidrive.api.sync.login.LoginFlow;
 import apidrive.app.TestNode;
@@ -24,24 +23,17 @@ import apidrive.common.wire.Document;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** The undo of one device, key, link or person, from each place that offers it. */
-class UndoPageIT {
+class UndoPageIT extends OwnNodePageFixture {
     private static final String GOOD = "first text";
     private static final String BAD = "encrypted";
     private static final String COLLEAGUES = "written anew";
 
-    @TempDir
-    private static Path folder;
-    private static TestNode node;
-    private static PageBrowser browser;
     private static TestClient admin;
 
     /** An editor whose laptop has damaged their own files and those of a group. The group's manager mended one. */
@@ -82,21 +74,8 @@ class UndoPageIT {
 
     @BeforeAll
     static void start() {
-        browser = new PageBrowser(folder);
-        browser.size(1280, 900);
         node = TestNode.start();
         admin = TestAccounts.administrator(node);
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
-    }
-
-    @AfterEach
-    void noScriptFailed() {
-        browser.assertNoScriptFailed();
     }
 
     @Test

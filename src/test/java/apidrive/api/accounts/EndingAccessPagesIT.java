@@ -1,4 +1,4 @@
-package apidrive.api.pages;
+package apidrive.api.accounts;
 
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.appPassword;
@@ -9,47 +9,27 @@ import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import apidrive.api.pages.OwnNodePageFixture;
 import apidrive.app.TestNode;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** A new password, the lock, the review, and links that lose their owner, in a real browser. */
-class EndingAccessPagesIT {
-    @TempDir
-    private static Path folder;
-    private static TestNode node;
-    private static PageBrowser browser;
+class EndingAccessPagesIT extends OwnNodePageFixture {
     private static TestClient admin;
 
     @BeforeAll
     static void start() {
-        browser = new PageBrowser(folder);
-        browser.size(1280, 900);
         node = TestNode.start();
         admin = TestAccounts.administrator(node);
         appoint(admin, "ada");
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-        node.close();
-    }
-
-    @AfterEach
-    void noScriptFailed() {
-        browser.assertNoScriptFailed();
     }
 
     @Test
