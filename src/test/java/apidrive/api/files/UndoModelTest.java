@@ -19,7 +19,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
@@ -103,7 +102,10 @@ class UndoModelTest {
 
     private void playAndUndo() {
         Stream.of("top0/", "top1/").forEach(bucket -> admin.put(FILES + "team/" + bucket, ""));
-        IntStream.range(0, 6).forEach(step -> change(pick(people), Protocol.BROWSER));
+        for (int step = 0; step < 6; step++) {
+            change(pick(people), Protocol.BROWSER);
+            everSeen.addAll(list().keySet());
+        }
         observe(false);
         Stream.of(changedByOthers, pathsOfOthers, lastOfOthers.keySet()).forEach(Set::clear);
         Map<String, Item> start = items;
