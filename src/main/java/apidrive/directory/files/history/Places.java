@@ -18,11 +18,7 @@ public final class Places {
      * is the time of the change. Such a statement also sets {@code placed_at} of the entries that stay, to at least
      * its old value, so the times of one entry never overlap, whatever the clocks of the nodes say.
      */
-    public static final String SAVE = """
-            INSERT INTO directory.place (space, entry, parent, key, since, until)
-            SELECT space, entry, parent, key, COALESCE(placed_at, leaving.created_at), now
-              FROM leaving JOIN directory.space USING (space), (SELECT ?::timestamptz) AS given (now)
-             WHERE account IS NOT NULL AND COALESCE(placed_at, leaving.created_at) < now""";
+    public static final String SAVE = saveUntil("?::timestamptz");
     private static final String FIND = """
             SELECT entry FROM directory.placement
              WHERE space = ? AND parent = ? AND key = ? AND since <= ? AND until > ? ORDER BY since DESC LIMIT 1""";
@@ -57,6 +53,15 @@ public final class Places {
             SELECT count(*) FROM expired""".formatted(IS_OF_BUCKET);
 
     private Places() {
+    }
+
+    /** Returns {@link #SAVE} for places that end at the time of an SQL expression, which may use {@code leaving}. */
+    public static String saveUntil(String time) {
+        return """
+                INSERT INTO directory.place (space, entry, parent, key, since, until)
+                SELECT space, entry, parent, key, COALESCE(placed_at, leaving.created_at), until
+                  FROM leaving JOIN directory.space USING (space), LATERAL (SELECT %s) AS given (until)
+                 WHERE account IS NOT NULL AND COALESCE(placed_at, leaving.created_at) < until""".formatted(time);
     }
 
     /** Returns the number of the entry that had this key in this folder at a moment. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import apidrive.common.name.FileName;
 import apidrive.directory.files.rewind.Node.Move;
@@ -91,9 +92,12 @@ final class Names {
         }
         for (Node child : Objects.requireNonNullElse(contents.remove(folder.entry), Set.<Node>of())) {
             child.returnTo(new Place(into.entry, child.goal.key()));
+            child.displacedAt = Stream.of(child.displacedAt, folder.displacedAt)  // it lost its path with the folder
+                    .filter(Objects::nonNull).min(Comparator.naturalOrder()).orElse(null);
             enter(child);
         }
         folder.remove();
+        folder.isMerged = true;
     }
 
     private void findName(Node file, Node folder, Map<String, Node> named) throws SQLException {

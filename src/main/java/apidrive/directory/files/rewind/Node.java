@@ -37,6 +37,8 @@ final class Node {
     Instant touchedAt;
     /** When the actor brought it to the first of the places that the undo takes back; null if there is none. */
     Instant displacedAt;
+    /** If it is to be removed: when others deleted it or its folder; {@link Instant#MIN} if the actor has made it. */
+    Instant absentSince = Instant.MIN;
     /** When another actor last wrote, created, moved or restored it; null if none has. */
     Instant usedAt;
 
@@ -48,6 +50,8 @@ final class Node {
     /** Whether a change of the actor stays, or would stay unless {@link #isChosen}, for the sake of another's. */
     boolean isKept;
     boolean isChosen;
+    /** Whether it is a folder whose contents go into another one with its name. */
+    boolean isMerged;
     /** Whether it is outside the trash after the undo. */
     boolean isSettled;
 

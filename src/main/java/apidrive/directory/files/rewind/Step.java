@@ -8,8 +8,8 @@ import apidrive.common.text.UpperCase;
 /** A row of {@code rewind_step}. Values that its kind does not use are 0 or null. */
 record Step(int number, Kind kind, int depth, long entry, long parent, String key, int version) {
     /**
-     * The kinds, in the order in which they run. New entries go first, while they still have their paths for the
-     * trash. Folders come back before what they contained.
+     * The kinds, in the order in which they run, except for the merged folders of an undo. New entries go first,
+     * while they still have their paths for the trash. Folders come back before what they contained.
      */
     enum Kind { LEAVE, TRASH, PLACE, REVERT }
 

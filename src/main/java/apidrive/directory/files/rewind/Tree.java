@@ -22,6 +22,7 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.common.text.UpperCase;
 import apidrive.directory.base.path.FilePath;
+import apidrive.directory.files.log.Event;
 import apidrive.directory.files.rewind.Node.Move;
 import apidrive.directory.files.rewind.Node.Place;
 import apidrive.directory.files.rewind.Node.State;
@@ -76,10 +77,13 @@ final class Tree implements AutoCloseable {
                         ELSE 'placed' END AS state,
                    last.parent AS last_parent, last.key AS last_key, NULLIF(last.until, 'infinity') AS deleted_at,
                    last.until = ANY (times) AS is_deleted_by_actor,
-                   CASE WHEN back.until IS NULL THEN times[1]
+                   CASE WHEN back.until IS NULL OR is_created_again THEN times[1]
                         WHEN is_chosen OR back.until = ANY (times) THEN NULLIF(back.until, 'infinity')
                    END AS displaced_at,
-                   NULLIF(back.parent, bin) AS back_parent, back.key AS back_key,
+                   CASE WHEN NOT is_created_again THEN NULLIF(back.parent, bin) END AS back_parent,
+                   back.key AS back_key,
+                   CASE WHEN back.parent = bin THEN back.since WHEN is_created_again THEN back.until
+                   END AS absent_since,
                    CASE WHEN was.version <> present.version AND %s THEN was.version END AS version,
                    was.is_older,
                    was.version IS NULL AND right(last.key, 1) <> '/' AND EXISTS (
@@ -96,37 +100,52 @@ final class Tree implements AutoCloseable {
                                   ORDER BY since DESC LIMIT 1) AS last
               LEFT JOIN LATERAL (SELECT parent, version, created_at FROM directory.entry
                                   WHERE space = here AND entry = touched.entry LIMIT 1) AS present ON true
-              LEFT JOIN LATERAL (SELECT parent, key, until FROM directory.placement
+              LEFT JOIN LATERAL (SELECT parent, key, since, until FROM directory.placement
                                   WHERE space = here AND entry = touched.entry AND since <> ALL (times)
                                     AND (since < times[1] OR NOT is_chosen)
-                                  ORDER BY since DESC LIMIT 1) AS back
-                ON (present.created_at = ANY (times) AND back.until <= present.created_at
-                    AND back.until <> ALL (times)) IS NOT TRUE
+                                  ORDER BY since DESC LIMIT 1) AS back ON true
+             CROSS JOIN LATERAL (SELECT (present.created_at = ANY (times) AND back.until <= present.created_at
+                                         AND back.until <> ALL (times)) IS TRUE) AS gap (is_created_again)
               LEFT JOIN LATERAL (%s) AS was ON true"""
             .formatted(Comparison.differ("here", "touched.entry", "was.version, present.version"), VERSION);
     /**
      * Besides its own entry, a row stands for the folders that were created above it, for the file that was moved
-     * onto it, and for what came with a folder. An entry keeps its number and versions in another space, so the rows
-     * of all spaces count.
+     * onto it, for what came with a folder, and for the parts of a folder that was taken apart: one that left the
+     * space, or that a restore merged into another.
+     *
+     * <p>An entry keeps its number and versions in another space, so the rows of all spaces count. If it returns from
+     * there into the same folder, it also keeps its place, but what is below it may be new.
      */
     private static final String TOUCHED = """
             WITH RECURSIVE %s,
             logged AS MATERIALIZED (
-                SELECT space, change.entry, at, action, is_folder, folders, old_path, old_folders
+                SELECT space, change.entry, at, action, is_folder, folders, old_path, old_folders,
+                       detail = '%s' AS crosses_spaces
                   FROM directory.change, given WHERE at > moment AND %s AND %s),
-            inside (entry, at, is_folder) AS (
-                SELECT entry, at, true FROM logged, given
+            inside (entry, at, since, is_folder, crosses_spaces) AS (
+                SELECT entry, at, at, true, crosses_spaces FROM logged, given
                  WHERE space = here AND is_folder AND action IN ('copy', 'restore', 'move')
                  UNION
-                SELECT child.entry, at, right(key, 1) = '/' FROM inside, given, LATERAL (
-                       SELECT entry, key FROM directory.placement
-                        WHERE space = here AND parent = inside.entry AND since = at OFFSET 0) AS child
+                SELECT child.entry, at, child.since, right(key, 1) = '/', crosses_spaces FROM inside, given, LATERAL (
+                       SELECT entry, key, since FROM directory.placement
+                        WHERE space = here AND parent = inside.entry
+                          AND (since = at OR crosses_spaces AND since < at AND until > at) OFFSET 0) AS child
                  WHERE is_folder),
+            taken_apart AS (
+                SELECT DISTINCT at FROM logged, given
+                 WHERE space = here AND is_folder
+                   AND (action = 'trash' AND crosses_spaces OR action = 'restore' AND NOT EXISTS (
+                        SELECT FROM directory.placement
+                         WHERE space = here AND entry = logged.entry AND since = at OFFSET 0))),
             changes AS MATERIALIZED (
                 SELECT entry, array_agg(DISTINCT at ORDER BY at) AS times FROM (
                        SELECT entry, at FROM logged
                         UNION ALL
-                       SELECT entry, at FROM inside
+                       SELECT entry, at FROM inside WHERE since = at
+                        UNION ALL
+                       SELECT part.entry, at FROM taken_apart, given, LATERAL (
+                              SELECT entry FROM directory.place
+                               WHERE space = here AND since < until AND until = at OFFSET 0) AS part
                         UNION ALL
                        SELECT above, since FROM given, (
                               SELECT above, array_agg(at) AS times FROM logged, unnest(folders) AS above
@@ -144,7 +163,7 @@ final class Tree implements AutoCloseable {
             touched AS (
                 SELECT *, ARRAY(SELECT DISTINCT at FROM directory.change, given
                                  WHERE space = here AND at > moment AND rewind IS NOT NULL) AS rewound FROM changes)
-            %s""".formatted(UndoScope.GIVEN, Chart.IS_CHANGE, UndoScope.HAS_ROW, NODES);
+            %s""".formatted(UndoScope.GIVEN, Event.OTHER_SPACE, Chart.IS_CHANGE, UndoScope.HAS_ROW, NODES);
     private static final String UNTOUCHED = """
             WITH %s,
             touched (entry, times, rewound) AS (SELECT unnest(?::bigint[]), '{}'::timestamptz[], '{}'::timestamptz[])
@@ -303,6 +322,7 @@ final class Tree implements AutoCloseable {
         node.isDeletedByActor = row.getBoolean("is_deleted_by_actor");
         node.touchedAt = time(row, "touched_at");
         node.displacedAt = time(row, "displaced_at");
+        node.absentSince = Instants.nullable(row, "absent_since").orElse(Instant.MIN);
         node.version = row.getInt("version");
         node.isLost = row.getBoolean("is_lost");
         node.isOlder = row.getBoolean("is_older");

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,7 +44,9 @@ final class UndoPlan {
         plan.returning().stream().map(node -> Map.entry(plan.upByGoal(node).count(), node))
                 .sorted(Map.Entry.comparingByKey()).forEach(deeper -> plan.findFolder(deeper.getValue()));
         List<List<Node>> levels = new Names(tree, scope.past().isEncrypted()).settle();
-        return Stream.of(plan.removals(), plan.arrivals(levels), plan.reverts()).flatMap(steps -> steps);
+        // A merged folder goes late, when it is outside the trash: the log has no rows for what happens in there.
+        return Stream.of(plan.removals(node -> !node.isMerged), plan.arrivals(levels),
+                plan.removals(node -> node.isMerged), plan.reverts()).flatMap(steps -> steps);
     }
 
     /** The caller undoes only what it may change now, and learns nothing of the rest. */
@@ -85,10 +88,22 @@ final class UndoPlan {
 
     /** What the actor has taken out of a deleted folder goes back to the trash. */
     private void removeIfItCameFromTheTrash(Node node) {
-        if (obstacleAbove(node).filter(Node::staysDeleted)
-                .filter(folder -> !folder.deletedAt.isAfter(node.displacedAt)).isPresent()) {
-            node.remove();
+        obstacleAbove(node).filter(Node::staysDeleted).ifPresent(folder -> removeWith(node, folder));
+    }
+
+    /**
+     * Removes a node whose goal is below a folder that is in the trash after the undo, and returns true. Returns false
+     * instead if the node, or a folder between the two, had left before others deleted that folder.
+     */
+    private boolean removeWith(Node node, Node folder) {
+        Instant since = folder.staysDeleted() ? folder.deletedAt : folder.absentSince;
+        if (upByGoal(node).takeWhile(below -> below != folder)
+                .anyMatch(below -> below.move == Move.RETURN && below.displacedAt.isBefore(since))) {
+            return false;
         }
+        node.remove();
+        node.absentSince = since;
+        return true;
     }
 
     /** A folder cannot return into one that others have moved into it. */
@@ -122,17 +137,19 @@ final class UndoPlan {
     }
 
     /**
-     * An entry shares the fate of a folder that the undo removes. If others have deleted its folder, it gets a new one
-     * with the same path, unless they have deleted the entry too. Call this for the folders above first.
+     * An entry shares the fate of a folder that the undo removes, unless it had left before others deleted that. If
+     * others have deleted its folder, it gets a new one with the same path, unless they have deleted the entry too.
+     * Call this for the folders above first.
      */
     private void findFolder(Node node) {
         Optional<Node> obstacle = obstacleAbove(node);
         if (obstacle.isEmpty() || node.state == State.GONE && !node.isFolder()) {
             return;
         }
-        if (obstacle.get().move == Move.REMOVE) {
-            node.remove();
-        } else if (isDeletedWithFolderByOthers(node)) {
+        if (obstacle.get().move == Move.REMOVE && removeWith(node, obstacle.get())) {
+            return;
+        }
+        if (isDeletedWithFolderByOthers(node)) {
             node.keep();
         } else {
             node.returnTo(new Place(liveFolder(tree.get(node.goal.parent())).entry, node.goal.key()));
@@ -178,8 +195,9 @@ final class UndoPlan {
         return tree.all().stream().filter(node -> node.move == Move.RETURN).toList();
     }
 
-    private Stream<Step> removals() {
-        return tree.all().stream().filter(tree::needsRemoval).sorted(Comparator.comparingLong(node -> node.entry))
+    private Stream<Step> removals(Predicate<Node> which) {
+        return tree.all().stream().filter(tree::needsRemoval).filter(which)
+                .sorted(Comparator.comparingLong(node -> node.entry))
                 .map(node -> new Step(0, Step.Kind.TRASH, 0, node.entry, node.last.parent(), node.last.key(), 0));
     }
 

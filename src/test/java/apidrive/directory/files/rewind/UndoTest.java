@@ -181,6 +181,55 @@ class UndoTest extends RewindFixture {
     }
 
     @Test
+    void an_undo_that_has_merged_a_folder_from_the_trash_can_be_undone_and_repeated() {
+        put(ada, "ada/w/outer/c", 3);
+        moment = directory.now();
+        Instant start = moment;
+        move(bob, "ada/w/d/", "ada/w/outer/d/");
+        delete(bob, "outer/");
+        put(ada, "ada/w/d/hers", 5);
+        Rewind undo = undo(BOB);
+        Map<String, Long> undone = tree();
+
+        moment = undo.undoMoment();
+        undo(by(undo.id().toString()));
+        moment = start;
+        undo(BOB);
+
+        assertThat(tree()).containsKey("w/d/b").isEqualTo(undone);
+    }
+
+    @Test
+    void a_repeated_undo_gives_a_name_to_the_same_one_of_two_files() {
+        Instant start = moment;
+        delete(bob, "d/");
+        put(ada, "ada/w/d/b", 5);
+        delete(bob, "d/b");
+        Rewind undo = undo(BOB);
+
+        moment = undo.undoMoment();
+        undo(by(undo.id().toString()));
+        moment = start;
+        undo(BOB);
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 1L, "w/d/b", 5L, "w/d/b (2)", 2L));
+    }
+
+    @Test
+    void files_stay_that_the_actor_has_deleted_and_then_restored_into_a_new_folder() {
+        put(ada, "ada/w/d/inner/c", 3);
+        moment = directory.now();
+        Map<String, Long> before = tree();
+        delete(ada, "d/");
+        put(ada, "ada/w/d/inner/new", 11);
+        trash.restore("ada", items(ada).get(0).number(), ada);
+
+        undo(by("ada"));
+
+        assertThat(tree()).isEqualTo(before);
+    }
+
+    @Test
     void a_chosen_file_takes_its_name_back() {
         long first = id(ada, "ada/w/a");
         delete(bob, "a");
@@ -203,6 +252,18 @@ class UndoTest extends RewindFixture {
     }
 
     @Test
+    void a_file_returns_with_its_folder_although_another_person_has_deleted_the_one_above() {
+        put(ada, "ada/w/d/inner/c", 3);
+        move(bob, "ada/w/d/inner/", "ada/w/inner/");
+        delete(ada, "d/");
+        move(bob, "ada/w/inner/c", "ada/w/inner/c.locked");
+
+        undo(BOB);
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 1L, "w/d/inner/c", 3L));
+    }
+
+    @Test
     void a_folder_does_not_return_into_itself() {
         put(ada, "ada/w/d/inner/c", 3);
         move(bob, "ada/w/d/inner/", "ada/w/inner/");
@@ -219,6 +280,61 @@ class UndoTest extends RewindFixture {
 
         assertThat(files()).containsEntry("w/d/b", 2L);
         assertThat(sizes(bob, "bob/taken/b")).containsExactly(2L);
+    }
+
+    @Test
+    void a_folder_that_has_been_in_another_space_gets_its_old_contents_back() {
+        put(ada, "ada/w/d/inner/gone", 3);
+        put(ada, "ada/w/d/inner/renamed", 4);
+        moment = directory.now();
+        Map<String, Long> before = tree();
+        move(bob, "ada/w/d/", "bob/taken/");
+        List.of("b", "inner/gone").forEach(file -> trash.add(path("bob/taken/" + file), bob, NONE));
+        move(bob, "bob/taken/inner/renamed", "bob/taken/inner/renamed.locked");
+        put(bob, "bob/taken/inner/new", 11);
+        move(bob, "bob/taken/", "ada/w/back/");
+
+        undo(BOB);
+
+        assertThat(tree()).isEqualTo(before);
+        assertQuotaIsExact(1_000);
+    }
+
+    @Test
+    void a_file_from_another_space_does_not_get_the_name_that_it_had_here_long_ago() {
+        move(bob, "ada/w/d/", "bob/d/");
+        move(bob, "bob/d/b", "bob/d/renamed");
+        moment = directory.now();
+        move(bob, "bob/d/", "ada/w/d/");
+        put(ada, "ada/w/d/renamed", 5);
+
+        undo(BOB);
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 1L, "w/d/renamed", 5L));
+    }
+
+    @Test
+    void a_file_returns_although_another_person_has_brought_its_folder_back_without_it() {
+        move(bob, "ada/w/d/", "bob/taken/d/");
+        move(bob, "bob/taken/d/b", "bob/b");
+        share(bob, "bob/taken/", ada);
+        move(ada, "bob/taken/d/", "ada/w/d/");
+
+        undo(BOB);
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 1L, "w/d/b", 2L));
+    }
+
+    @Test
+    void a_file_returns_although_the_actor_has_brought_back_the_folder_that_another_person_had_removed() {
+        delete(bob, "d/b");
+        share(bob, "bob/", ada);
+        move(ada, "ada/w/d/", "bob/d/");
+        move(bob, "bob/d/", "ada/w/d/");
+
+        undo(BOB);
+
+        assertThat(files()).isEqualTo(Map.of("w/a", 1L, "w/d/b", 2L));
     }
 
     @Test
