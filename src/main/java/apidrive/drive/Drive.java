@@ -288,6 +288,11 @@ public final class Drive {
         return services.trash().restore(space, item, caller);
     }
 
+    /** Puts a file or folder back that was at this path inside a deleted folder. The rest stays in the trash. */
+    public void restorePart(long item, FilePath part) {
+        services.trash().restorePart(item, part, caller);
+    }
+
     /** Restores an item of the trash to a free path in its space, and returns that path. */
     public FilePath restoreTo(long item, FilePath to) {
         return services.trash().restoreTo(item, to, caller);

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import apidrive.api.dav.DavUrls;
 import apidrive.api.dav.Multistatus;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
@@ -31,11 +30,11 @@ import com.google.common.collect.Iterables;
 
 /**
  * One trash with the items of the person's own space and groups. An item has the name {@code NUMBER-SPACE}, and is
- * restored by a MOVE into the folder {@code restore}.
+ * restored by a MOVE into the folder {@code restore}. So is each file or folder inside an item, under its own name.
  */
 public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted) implements SyncRoutes {
     private static final String ROUTE = "/remote.php/dav/trashbin";
-    private static final Pattern PATH = Pattern.compile("/trash(?:/(\\d{1,18})-([^/]+))?/*");
+    private static final Pattern PATH = Pattern.compile("/trash(?:/(\\d{1,18})-([^/]+))?/*(.*)", Pattern.DOTALL);
 
     @Override
     public Map<String, Route> routes() {
@@ -44,11 +43,10 @@ public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted
 
     private Answer answer(SyncCall call) throws IOException {
         TreeRequest request = TreeRequest.of(call, database);
-        request.requireOwn(ROUTE);
+        Matcher path = PATH.matcher(request.below(ROUTE));
         Caller caller = request.tree().caller();
         caller.limit().requireNone();  // before a listing begins
-        Matcher path = PATH.matcher(call.path().substring((ROUTE + "/" + request.user()).length()));
-        if (!path.matches()) {
+        if (!path.matches() || path.group(1) == null && !path.group(3).isEmpty()) {
             throw missing();
         }
         if (path.group(1) == null) {
@@ -58,46 +56,58 @@ public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted
         Deleted item = Optional.of(path.group(2)).filter(request.tree().spaces()::contains)
                 .flatMap(space -> deleted.find(space, Long.parseLong(path.group(1)), caller))
                 .orElseThrow(TrashRoutes::missing);
+        Deleted found = deleted.inside(item, path.group(3), caller).orElseThrow(TrashRoutes::missing);
         call.requireMethod("PROPFIND", "MOVE", "DELETE");
         return switch (call.http().getMethod()) {
-            case "MOVE" -> restore(request, item.item());
-            case "DELETE" -> delete(request, item.item());
-            default -> describe(request, item);
+            case "MOVE" -> restore(request, found);
+            case "DELETE" -> delete(request, found);
+            default -> describe(request, found);
         };
     }
 
     private Answer list(TreeRequest request) throws IOException {
         Multistatus wanted = Multistatus.ofPropfind(request.http());
         Iterable<Deleted> items = Listings.wantsChildren(request.http()) ? all(request) : List.of();
+        return answer(request, wanted, wanted.folder(request.urlsBelow(ROUTE, "trash").href("")), items);
+    }
+
+    private Answer describe(TreeRequest request, Deleted item) throws IOException {
+        Multistatus wanted = Multistatus.ofPropfind(request.http());
+        Iterable<Deleted> children = item.version().isEmpty() && Listings.wantsChildren(request.http())
+                ? () -> deleted.children(item, request.tree().caller()).iterator() : List.of();
+        return answer(request, wanted, response(request, wanted, item), children);
+    }
+
+    private static Answer answer(TreeRequest request, Multistatus wanted, String first, Iterable<Deleted> others) {
         return Multistatus.answer(request.http(), output -> {
-            output.add(wanted.folder(urls(request, "trash").href("")));
-            for (Deleted item : items) {
+            output.add(first);
+            for (Deleted item : others) {
                 output.add(response(request, wanted, item));
             }
         });
     }
 
-    private Answer describe(TreeRequest request, Deleted item) throws IOException {
-        if (item.version().isEmpty() && Listings.wantsChildren(request.http())) {
-            throw FORBIDDEN.because("restore this folder to see what it contains");
+    /** It goes back to its old path, whatever name the destination has. */
+    private Answer restore(TreeRequest request, Deleted found) {
+        request.urlsBelow(ROUTE, "restore").destinationText(request.http());
+        if (found.isWholeItem()) {
+            drive(request).restore(found.path().space(), found.entry());
+        } else {
+            drive(request).restorePart(found.item().number(), found.path());
         }
-        return Multistatus.answer(response(request, Multistatus.ofPropfind(request.http()), item));
-    }
-
-    /** The item goes back to its old path, whatever name the destination has. */
-    private Answer restore(TreeRequest request, Trash.Item item) {
-        urls(request, "restore").destinationText(request.http());
-        drive(request).restore(item.path().space(), item.number());
         return Answer.of(201);
     }
 
-    private Answer delete(TreeRequest request, Trash.Item item) {
-        drive(request).deleteFromTrash(item.path().space(), item.number());
+    private Answer delete(TreeRequest request, Deleted found) {
+        if (!found.isWholeItem()) {
+            throw FORBIDDEN.because("only the whole deleted folder can be removed from the trash");
+        }
+        drive(request).deleteFromTrash(found.path().space(), found.entry());
         return Answer.of(204);
     }
 
     private Answer empty(TreeRequest request) {
-        all(request).forEach(item -> delete(request, item.item()));
+        all(request).forEach(item -> delete(request, item));
         return Answer.of(204);
     }
 
@@ -110,28 +120,25 @@ public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted
 
     private static String response(TreeRequest request, Multistatus wanted, Deleted deleted) {
         Trash.Item item = deleted.item();
-        FilePath path = item.path();
+        FilePath path = deleted.path();
         Optional<StoredObject> file = deleted.version().map(FileVersion::object);
-        String href = urls(request, "trash").href(item.number() + "-" + path.space() + (path.isFolder() ? "/" : ""));
+        String href = request.urlsBelow(ROUTE, "trash").href(item.number() + "-" + path.space()
+                + (item.path().isFolder() ? "/" : "") + path.toString().substring(item.path().toString().length()));
         return wanted.response(href, name -> switch (name) {
             case "d:resourcetype" -> Optional.of(Multistatus.resourceType(path.isFolder()));
             case "d:getlastmodified" -> Optional.of(HttpDate.of(item.deletedAt()));
             case "d:getcontentlength" -> file.map(StoredObject::size);
             case "d:getcontenttype" -> file.map(object -> object.label().mediaType());
-            case "oc:id", "oc:fileid" -> Optional.of(item.number());
+            case "oc:id", "oc:fileid" -> Optional.of(deleted.entry());
             case "oc:size" -> Optional.of(deleted.bytes());
-            case "nc:has-preview" ->
-                    Optional.of(file.filter(object -> Thumbnails.isLikely(path.name(), object)).isPresent());
+            case "nc:has-preview" -> Optional.of(deleted.isWholeItem()
+                    && file.filter(object -> Thumbnails.isLikely(path.name(), object)).isPresent());
             case "nc:trashbin-filename" -> Optional.of(path.name());
             case "nc:trashbin-original-location" -> request.tree().pathOf(FilePath.parse(path.space(), ""))
                     .map(top -> top + path.withoutSlash());
             case "nc:trashbin-deletion-time" -> Optional.of(item.deletedAt().getEpochSecond());
             default -> Optional.empty();
         });
-    }
-
-    private static DavUrls urls(TreeRequest request, String folder) {
-        return new DavUrls(request.ownUrl(ROUTE) + "/" + folder, request.urls().toPath(), request.urls().toText());
     }
 
     private Drive drive(TreeRequest request) {

@@ -2,6 +2,7 @@ package apidrive.api.sync.files;
 
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,6 +49,17 @@ public record TreeRequest(SyncCall call, PersonalTree tree, DavUrls urls, String
         if (!RequestPath.isIn(call.path(), Set.of(route + "/" + user))) {
             throw NOT_FOUND.because("your files are at " + ownUrl(route) + "/");
         }
+    }
+
+    /** Returns what follows a route and the person's name in the path. Throws like {@link #requireOwn}. */
+    String below(String route) {
+        requireOwn(route);
+        return call.path().substring((route + "/" + user).length());
+    }
+
+    /** Returns the URLs in one of the person's folders below a route. */
+    DavUrls urlsBelow(String route, String folder) {
+        return new DavUrls(ownUrl(route) + "/" + folder, urls.toPath(), urls.toText());
     }
 
     /** Returns the URL of the person's folder below a route, without scheme, host and a slash at its end. */

@@ -70,6 +70,14 @@ public final class FolderWalk {
         this.entries = new PageBuilder<>(limit, Entry::textBytes);
     }
 
+    /** Reads the children whose keys begin with {@code prefix} and follow {@code after}. Checks no rights. */
+    public static Page<Entry> children(Connection connection, int space, long folder, String prefix, String after,
+            PageLimit limit) throws SQLException {
+        FolderWalk walk = new FolderWalk(connection, "", limit, false, Optional.empty());
+        walk.read(space, folder, "", prefix, List.of(after));
+        return walk.entries.page();
+    }
+
     /** Returns the folder in which the walk begins: the listed one, or the one in it that the prefix names. */
     public FilePath start(FilePath listed) {
         return FilePath.parse(listed.space(), listed + subfolder);

@@ -35,6 +35,7 @@ import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.lookup.VisibleHistory;
 import apidrive.directory.files.quota.Ledger;
 import apidrive.directory.files.rows.EntryRows;
+import apidrive.directory.files.rows.TrashRows;
 import apidrive.directory.files.version.Precondition;
 
 /**
@@ -174,6 +175,34 @@ public final class Trash {
                 throw Change.exists(item.path());
             }
             return item.path();
+        });
+    }
+
+    /**
+     * Moves a file or folder out of a deleted folder, back to its old path {@code part}, and creates the folders above
+     * it. The rest of the item stays in the trash. Throws like {@link #restore}.
+     */
+    public void restorePart(long number, FilePath part, Caller caller) {
+        Item item = item(part.space(), number, caller);
+        if (!item.path().contains(part) || item.path().equals(part)) {
+            throw PathLookup.notFound(part);
+        }
+        directory.run(Action.RESTORE, part, caller, change -> {
+            requireUnchanged(change, item);
+            requireRestorer(change, item);
+            int space = PathLookup.find(change.connection(), part.first(0), caller).space();
+            long entry = number;
+            for (String key : part.keys().subList(item.path().keys().size(), part.keys().size())) {
+                entry = EntryRows.find(change.connection(), space, entry, key)
+                        .orElseThrow(() -> PathLookup.notFound(part));
+            }
+            // For a moment the part is an item of its own, so the rules for items apply to it.
+            TrashRows.add(change.connection(), space, List.of(new TrashRows.NewItem(entry, part, caller,
+                    Optional.of(item.endsAt()).filter(History.NO_END::equals), false)), change.now());
+            if (!restoreUnlessTaken(change, new Item(entry, part, item.deletedAt(), item.endsAt(), item.isPartial(),
+                    false, item.group(), item.deletedBy()))) {
+                throw Change.exists(part);
+            }
         });
     }
 

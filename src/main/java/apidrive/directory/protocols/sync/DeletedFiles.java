@@ -2,6 +2,7 @@ package apidrive.directory.protocols.sync;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
@@ -14,10 +15,14 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
+import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.GroupRole;
 import apidrive.directory.base.right.Roles;
+import apidrive.directory.files.listing.Entry;
+import apidrive.directory.files.listing.FolderWalk;
 import apidrive.directory.files.log.FolderTotal;
+import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.files.rows.FileRows;
 import apidrive.directory.files.trash.Trash;
 import apidrive.directory.files.version.FileVersion;
@@ -38,12 +43,22 @@ public final class DeletedFiles {
               %s""".formatted(FolderTotal.JOIN);
 
     /**
-     * An item of the trash.
+     * An item of the trash, or a file or folder inside one.
      *
+     * @param entry   the number of the file or folder
+     * @param path    its path before the item was deleted
      * @param version the last version of a file; empty for a folder
      * @param bytes   the size of that version, or of all files in the folder
      */
-    public record Deleted(Trash.Item item, Optional<FileVersion> version, long bytes) {
+    public record Deleted(Trash.Item item, long entry, FilePath path, Optional<FileVersion> version, long bytes) {
+        private Deleted(Trash.Item item, Optional<FileVersion> version, long bytes) {
+            this(item, item.number(), item.path(), version, bytes);
+        }
+
+        public boolean isWholeItem() {
+            return entry == item.number();
+        }
+
         private boolean isShown() {
             return !item.isMoved() && !item.path().name().isEmpty();
         }
@@ -69,13 +84,49 @@ public final class DeletedFiles {
                 .filter(one -> one.item().number() == number && one.isShown()).findFirst();
     }
 
+    /** Returns what a deleted folder contains, by name, and reads it page by page. Its bytes cannot be opened. */
+    public Stream<Deleted> children(Deleted folder, Caller caller) {
+        return Page.stream(last ->
+                children(folder, caller, "", last.map(one -> one.path().key()).orElse(""), PageLimit.STREAMED));
+    }
+
+    /** Returns the file or folder at a path relative to an item. A folder's path may lack its last slash. */
+    public Optional<Deleted> inside(Deleted item, String path, Caller caller) {
+        Optional<Deleted> found = Optional.of(item);
+        for (String key : FilePath.parse(item.path().space(), path).keys()) {
+            found = found.filter(one -> one.path().isFolder()).flatMap(folder -> child(folder, key, caller)
+                    .or(() -> key.endsWith("/") ? Optional.empty() : child(folder, key + "/", caller)));
+        }
+        return found;
+    }
+
+    private Optional<Deleted> child(Deleted folder, String key, Caller caller) {
+        return children(folder, caller, key, "", PageLimit.ofAnswer(1)).items().stream()
+                .filter(one -> one.path().key().equals(key)).findFirst();
+    }
+
+    private Page<Deleted> children(Deleted folder, Caller caller, String prefix, String after, PageLimit limit) {
+        Page<Entry> page = database.inSnapshot(connection -> {
+            requireViewer(connection, folder.path().space(), caller);
+            int space = PathLookup.find(connection, folder.path().first(0), caller).space();
+            return FolderWalk.children(connection, space, folder.entry(), prefix, after, limit);
+        });
+        return new Page<>(page.items().stream().map(child -> new Deleted(folder.item(), child.id(),
+                folder.path().child(child.path()), child.version(), child.version().map(file -> file.object().size())
+                        .orElseGet(() -> child.total().orElseThrow().bytes()))).toList(), page.hasMore());
+    }
+
+    private static void requireViewer(Connection connection, String space, Caller caller) throws SQLException {
+        if (!Roles.has(connection, space, caller, GroupRole.VIEWER)) {
+            throw FORBIDDEN.because("only the owner of a space or a member of its group can open its trash");
+        }
+    }
+
     /** An item that has vanished between the two statements stays in the page, so that the next page follows it. */
     private Page<Deleted> page(String space, Caller caller, long after, PageLimit limit, String columns) {
         Page<Trash.Item> page = trash.items(space, caller, after, limit);
         return page.items().isEmpty() ? Page.empty() : database.inSnapshot(connection -> {
-            if (!Roles.has(connection, space, caller, GroupRole.VIEWER)) {
-                throw FORBIDDEN.because("only the owner of a space or a member of its group can open its trash");
-            }
+            requireViewer(connection, space, caller);
             Map<Long, Deleted> items = new LinkedHashMap<>();
             page.items().forEach(item -> items.put(item.number(), new Deleted(item, Optional.empty(), 0)));
             Sql.each(connection, CONTENTS.formatted(FileRows.joinCurrent(columns)),

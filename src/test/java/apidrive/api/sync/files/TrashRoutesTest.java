@@ -26,7 +26,6 @@ class TrashRoutesTest extends TwoPeople {
         assertThat(urls(bob)).containsOnlyKeys(teamFolder + "common");
         assertThat(SyncApp.properties(ada.propfind(trash(ada), "1", "oc:size"), "oc:size").values())
                 .contains("6", "12");
-        ada.propfind(urls(ada).get("folder"), "1", LOCATION).is(403);
 
         assertThat(restore(bob, urls(bob).get(teamFolder + "common"))).isEqualTo(201);
         assertThat(restore(ada, urls(ada).get("folder"))).isEqualTo(201);
@@ -66,6 +65,58 @@ class TrashRoutesTest extends TwoPeople {
             assertThat(restore(bob, url.replace(trash(ada), trash(bob)))).isEqualTo(404);
         }
         limitedTo("shared/").propfind(trash(ada), "1", LOCATION).is(403);
+    }
+
+    @Test
+    void a_deleted_folder_opens_at_any_depth_and_gives_back_its_parts() {
+        String top = teamFolder + "old/";
+        Stream.of("a", "a b/50% ü#", "a b/deep/c", "a b/stays/d").forEach(path -> write(ada, top + path));
+        String id = ada.property(top + "a b/50% ü#", "oc:fileid");
+        long used = used();
+        delete(top);
+        String item = urls(bob).get(teamFolder + "old");
+
+        assertThat(inside(bob, item)).containsExactly(Map.entry(item + "a", top + "a"),
+                Map.entry(item + "a b/", top + "a b"));
+        assertThat(inside(bob, item + "a b")).containsOnlyKeys(item + "a b/50% ü#", item + "a b/deep/",
+                item + "a b/stays/");
+        bob.propfind(item + "a/", "0", LOCATION).is(404);
+        bob.client().delete(item + "a").is(403);
+        assertThat(restore(bob, encoded(item + "a b/50% ü#"))).isEqualTo(201);
+        assertThat(restore(bob, encoded(item + "a b/50% ü#"))).isEqualTo(404);
+        assertThat(restore(bob, encoded(item + "a b/deep/"))).isEqualTo(201);
+
+        assertThat(ada.list(top + "a b/", "oc:fileid")).hasSize(2).containsEntry("50% ü#", id).containsKey("deep/");
+        assertThat(inside(bob, item + "a b/")).containsOnlyKeys(item + "a b/stays/");
+        assertThat(restore(bob, item)).isEqualTo(201);
+        assertThat(ada.files().read(encoded(top + "a b/stays/d"))).isEqualTo(top + "a b/stays/d");
+        assertThat(used()).isEqualTo(used);
+    }
+
+    @Test
+    void a_part_of_a_deleted_folder_replaces_nothing_and_needs_the_right_to_add() {
+        Stream.of("old/a", "old/b").forEach(path -> write(ada, teamFolder + path));
+        delete(teamFolder + "old");
+        String item = urls(bob).get(teamFolder + "old");
+        write(ada, teamFolder + "old/a", new byte[1], 1);
+
+        assertThat(restore(bob, item + "a")).isEqualTo(409);
+        assertThat(inside(bob, item)).hasSize(2);
+        admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + bob.name() + "?role=viewer");
+        assertThat(restore(bob, item + "b")).isEqualTo(404);
+        assertThat(ada.list(teamFolder + "old/", "oc:size")).containsExactly(Map.entry("a", "1"));
+    }
+
+    private long used() {
+        return node.directory().number("SELECT directory.used_bytes(space, account) FROM directory.space "
+                + "WHERE name = '" + team + "'");
+    }
+
+    /** Returns the former path of each entry of a deleted folder, by its decoded URL. */
+    private static Map<String, String> inside(SyncApp app, String url) {
+        Map<String, String> all = SyncApp.properties(app.propfind(encoded(url), "1", LOCATION), LOCATION);
+        all.remove(all.keySet().iterator().next());
+        return all;
     }
 
     private void delete(String path) {
