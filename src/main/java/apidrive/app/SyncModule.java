@@ -17,6 +17,7 @@ import apidrive.api.sync.files.SearchMethod;
 import apidrive.api.sync.files.TrashRoutes;
 import apidrive.api.sync.files.TreeRoutes;
 import apidrive.api.sync.files.UploadRoutes;
+import apidrive.api.sync.files.VersionRoutes;
 import apidrive.api.sync.login.LoginRoutes;
 import apidrive.api.sync.login.WipeRoutes;
 import apidrive.api.sync.sharing.InternalLinkRoutes;
@@ -27,6 +28,7 @@ import apidrive.common.sql.Database;
 import apidrive.directory.features.share.Recipients;
 import apidrive.directory.features.share.ShareUpdates;
 import apidrive.directory.files.change.Directory;
+import apidrive.directory.files.listing.Listing;
 import apidrive.directory.files.trash.Trash;
 import apidrive.directory.people.credential.Clients;
 import apidrive.directory.people.credential.Credentials;
@@ -60,6 +62,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new UserRoutes(new Profiles(database)),
                 new UploadRoutes(database, new SyncUploads(directory, database), dav, drives),
                 new TrashRoutes(database, drives, deleted),
+                new VersionRoutes(database, new Listing(database), drives, responder),
                 previews,
                 new ShareRoutes(database, access.shares(directory, database), new ShareUpdates(directory, database),
                         url, context.clock()),

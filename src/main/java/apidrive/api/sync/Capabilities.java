@@ -45,6 +45,6 @@ final class Capabilities {
     }
 
     private static Document files() {
-        return new Document().with("bigfilechunking", true).with("undelete", true);
+        return new Document().with("bigfilechunking", true).with("undelete", true).with("versioning", true);
     }
 }

@@ -1,5 +1,6 @@
 package apidrive.api.sync.files;
 
+import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.util.Optional;
@@ -11,9 +12,11 @@ import apidrive.api.dav.DavUrls;
 import apidrive.api.sync.SyncCall;
 import apidrive.common.sql.Database;
 import apidrive.directory.protocols.sync.PersonalTree;
+import apidrive.directory.protocols.sync.TreeEntry;
 import apidrive.http.FileUrl;
 import apidrive.http.RequestPath;
 import apidrive.http.auth.Authenticator;
+import com.google.common.primitives.Longs;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -60,6 +63,12 @@ public record TreeRequest(SyncCall call, PersonalTree tree, DavUrls urls, String
     /** Returns the URLs in one of the person's folders below a route. */
     DavUrls urlsBelow(String route, String folder) {
         return new DavUrls(ownUrl(route) + "/" + folder, urls.toPath(), urls.toText());
+    }
+
+    /** Returns the file or folder whose number begins an id that an app has sent. Throws FILE_NOT_FOUND. */
+    TreeEntry entryWithId(String id) {
+        return Optional.ofNullable(Longs.tryParse(id.replaceFirst("\\D.*", ""))).flatMap(tree::findById)
+                .orElseThrow(() -> FILE_NOT_FOUND.because("no file or folder has this id"));
     }
 
     /** Returns the URL of the person's folder below a route, without scheme, host and a slash at its end. */
