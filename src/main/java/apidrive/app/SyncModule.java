@@ -14,6 +14,7 @@ import apidrive.api.sync.files.Listings;
 import apidrive.api.sync.files.Previews;
 import apidrive.api.sync.files.SearchField;
 import apidrive.api.sync.files.SearchMethod;
+import apidrive.api.sync.files.TagRoutes;
 import apidrive.api.sync.files.TrashRoutes;
 import apidrive.api.sync.files.TreeRoutes;
 import apidrive.api.sync.files.UploadRoutes;
@@ -32,6 +33,7 @@ import apidrive.directory.files.listing.Listing;
 import apidrive.directory.files.trash.Trash;
 import apidrive.directory.people.credential.Clients;
 import apidrive.directory.people.credential.Credentials;
+import apidrive.directory.protocols.legacy.Annotations;
 import apidrive.directory.protocols.sync.DeletedFiles;
 import apidrive.directory.protocols.sync.Favourites;
 import apidrive.directory.protocols.sync.Profiles;
@@ -49,10 +51,12 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
         Favourites favourites = new Favourites(database);
         DeletedFiles deleted = new DeletedFiles(database, new Trash(directory, database));
         Previews previews = new Previews(database, drives, thumbnails, deleted);
+        TagRoutes tags = new TagRoutes(database, new Annotations(directory, database));
         URI url = context.config().publicUrl();
         Listings listings = new Listings(List.of(
                 new FavouriteProperty(favourites),
                 previews,
+                tags,
                 new ShareProperties(database, url),
                 new FileProperties(database)));
         return new SyncProtocol(List.of(
@@ -63,6 +67,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new UploadRoutes(database, new SyncUploads(directory, database), dav, drives),
                 new TrashRoutes(database, drives, deleted),
                 new VersionRoutes(database, new Listing(database), drives, responder),
+                tags,
                 previews,
                 new ShareRoutes(database, access.shares(directory, database), new ShareUpdates(directory, database),
                         url, context.clock()),

@@ -22,18 +22,21 @@ import apidrive.directory.protocols.dav.Resource;
 public final class ShareTypes {
     private static final int READ_AHEAD = 200;
     private static final int MAX_PER_TYPE = 20;  // the apps show a few faces, and list all shares in their dialog
+    /** The entry {@code given}, by the name of its space and its number, and as {@code next} with its followers. */
+    static final String NEXT_ENTRIES = """
+            (SELECT space, entry, parent, key FROM directory.entry
+             WHERE space = (SELECT space FROM directory.space WHERE name = ?) AND entry = ? OFFSET 0) AS given
+            CROSS JOIN LATERAL (
+                SELECT given.entry
+                UNION ALL
+                (SELECT entry FROM directory.entry
+                 WHERE space = given.space AND parent = given.parent AND key > given.key
+                 ORDER BY key LIMIT %d)) AS next""".formatted(READ_AHEAD);
+
     /** Returns a null type for an entry without shares. */
     private static final String OF_NEXT = """
-            WITH given AS (
-                SELECT space, entry, parent, key FROM directory.entry
-                 WHERE space = (SELECT space FROM directory.space WHERE name = ?) AND entry = ?)
             SELECT next.entry, type, name, display_name
-              FROM given CROSS JOIN LATERAL (
-                   SELECT given.entry
-                    UNION ALL
-                   (SELECT entry FROM directory.entry
-                     WHERE space = given.space AND parent = given.parent AND key > given.key
-                     ORDER BY key LIMIT %d)) AS next
+              FROM %s
               LEFT JOIN LATERAL (
                    SELECT type, name, display_name, row_number() OVER (PARTITION BY type ORDER BY name) AS place
                      FROM directory.share JOIN directory.right_in_force USING (space, entry, subject)
@@ -43,7 +46,7 @@ public final class ShareTypes {
                     CROSS JOIN LATERAL (SELECT CASE WHEN secret IS NOT NULL THEN 'LINK' WHEN NOT is_group THEN 'PERSON'
                                                     ELSE 'GROUP' END AS type) AS typed
                     WHERE space = given.space AND entry = next.entry) AS shared ON place <= %d"""
-            .formatted(READ_AHEAD, MAX_PER_TYPE);
+            .formatted(NEXT_ENTRIES, MAX_PER_TYPE);
 
     /** A person or group with which an entry is shared. */
     public record Sharee(ShareType type, String name, String displayName) {
