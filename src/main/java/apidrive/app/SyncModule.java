@@ -7,6 +7,7 @@ import apidrive.api.dav.DavMethods;
 import apidrive.api.sync.ServerRoutes;
 import apidrive.api.sync.SyncProtocol;
 import apidrive.api.sync.UserRoutes;
+import apidrive.api.sync.files.ActivityRoutes;
 import apidrive.api.sync.files.FavouriteMethods;
 import apidrive.api.sync.files.FavouriteProperty;
 import apidrive.api.sync.files.FileProperties;
@@ -67,6 +68,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new UploadRoutes(database, new SyncUploads(directory, database), dav, drives),
                 new TrashRoutes(database, drives, deleted),
                 new VersionRoutes(database, new Listing(database), drives, responder),
+                new ActivityRoutes(database),
                 tags,
                 previews,
                 new ShareRoutes(database, access.shares(directory, database), new ShareUpdates(directory, database),

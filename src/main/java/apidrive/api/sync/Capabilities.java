@@ -23,6 +23,7 @@ final class Capabilities {
                 .with("checksums", new Document().with("supportedTypes", List.of("SHA1", "SHA256", "MD5", "ADLER32"))
                         .with("preferredUploadType", "SHA1"))
                 .with("files_sharing", sharing(links, mayLink))
+                .with("activity", new Document().with("apiv2", List.of("filters", "rich-strings")))
                 .with("systemtags", new Document().with("enabled", true))
                 .with("dav", dav())
                 .with("files", files());

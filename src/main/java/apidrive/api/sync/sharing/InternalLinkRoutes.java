@@ -26,6 +26,11 @@ public record InternalLinkRoutes(Database database) implements SyncRoutes {
         return Map.of(PATH + "*", this::open);
     }
 
+    /** Returns the link to the file or folder with this number. */
+    public static String url(SyncCall call, long id) {
+        return call.driveUrl() + PATH + id;
+    }
+
     /** A browser that comes from another site sends no cookie. The account page sends it back if it has a session. */
     private Answer open(SyncCall call) {
         call.requireMethod("GET", "HEAD");

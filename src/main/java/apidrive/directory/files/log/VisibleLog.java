@@ -62,7 +62,8 @@ public final class VisibleLog {
                    action, entry, is_folder, files,
                    CASE WHEN sees_path THEN path END AS path, CASE WHEN sees_old_path THEN old_path END AS old_path,
                    CASE WHEN sees_actors OR NOT starts_with(actor, 'link ') THEN %s END AS detail,
-                   account, rewind, undone, %s AS source
+                   account, rewind, undone, %s AS source,
+                   number, folders || entry AS entries, old_folders || entry AS old_entries
               FROM directory.change, LATERAL (
                    SELECT sees_shares, sees_actors, %s AS sees_path, old_path IS NOT NULL AND %s AS sees_old_path
                      FROM viewer OFFSET 0) AS seen
@@ -154,11 +155,20 @@ public final class VisibleLog {
      */
     public Page<LoggedChange> page(Connection connection, PageLimit limit, String rest, Object... values)
             throws SQLException {
+        return read(connection, new PageBuilder<>(limit, LoggedChange::pageBytes), LoggedChange::of, rest, values);
+    }
+
+    /**
+     * Fills a page like {@link #page}. The reader also gets the {@code number} of each row, and the {@code entries}
+     * and {@code old_entries} along its paths, which the caller may not know.
+     */
+    public <T> Page<T> read(Connection connection, PageBuilder<T> page, Sql.Reader<T> reader, String rest,
+            Object... values) throws SQLException {
         Optional<CredentialLimit.Folder> folder = caller.limit().folder().filter(own -> !own.path().isTop());
         Object[] viewer = {starts.orElse(null), folder.map(CredentialLimit.Folder::entry).orElse(null),
             folder.map(own -> own.path().toString()).orElse(null), starts.isEmpty() && !caller.limit().isLimited(),
             seesActors, space(), hasReads};
-        return new PageBuilder<>(limit, LoggedChange::pageBytes).read(connection, SELECT + rest, LoggedChange::of,
+        return page.read(connection, SELECT + rest, reader,
                 Stream.concat(Arrays.stream(viewer), Arrays.stream(values)).toArray());
     }
 

@@ -120,6 +120,11 @@ public final class PersonalTree {
         return layout.pathOf(path);
     }
 
+    /** Returns the path in the tree for an earlier path, along which these entries were. Checks no rights. */
+    Optional<String> pathOf(FilePath path, List<Long> entries) {
+        return layout.pathOf(path, entries);
+    }
+
     /**
      * Returns the top of the tree, and then the groups and the shares to which the caller may write. Each is looked up
      * only when it is needed.

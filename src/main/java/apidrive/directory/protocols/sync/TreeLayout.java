@@ -118,10 +118,18 @@ final class TreeLayout {
         return find(path).map(Inside::path);
     }
 
+    /** Returns the path in the tree for an earlier path, along which these entries were. Checks no rights. */
+    Optional<String> pathOf(FilePath path, List<Long> entries) {
+        return top.contains(path) ? pathOf(path) : find(path, () -> entries).map(Inside::path);
+    }
+
     /** Returns where the tree has a path of another space than the own one. Checks no rights. */
     Optional<Inside> find(FilePath path) {
-        Supplier<List<Long>> entries = Suppliers.memoize(() ->
-                database.autocommit(connection -> PathLookup.find(connection, path, caller).entries()));
+        return find(path, Suppliers.memoize(() ->
+                database.autocommit(connection -> PathLookup.find(connection, path, caller).entries())));
+    }
+
+    private Optional<Inside> find(FilePath path, Supplier<List<Long>> entries) {
         for (Mount mount : allMounts()) {
             MountTarget target = mount.target().orElseThrow();
             int depth = !target.space().equals(path.space()) ? -1
