@@ -12,6 +12,7 @@ import apidrive.api.sync.files.FavouriteMethods;
 import apidrive.api.sync.files.FavouriteProperty;
 import apidrive.api.sync.files.FileProperties;
 import apidrive.api.sync.files.Listings;
+import apidrive.api.sync.files.NotificationRoutes;
 import apidrive.api.sync.files.Previews;
 import apidrive.api.sync.files.SearchField;
 import apidrive.api.sync.files.SearchMethod;
@@ -27,6 +28,7 @@ import apidrive.api.sync.sharing.RecipientRoutes;
 import apidrive.api.sync.sharing.ShareProperties;
 import apidrive.api.sync.sharing.ShareRoutes;
 import apidrive.common.sql.Database;
+import apidrive.directory.features.news.Notifications;
 import apidrive.directory.features.share.Recipients;
 import apidrive.directory.features.share.ShareUpdates;
 import apidrive.directory.files.change.Directory;
@@ -69,6 +71,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new TrashRoutes(database, drives, deleted),
                 new VersionRoutes(database, new Listing(database), drives, responder),
                 new ActivityRoutes(database),
+                new NotificationRoutes(database, new Notifications(database)),
                 tags,
                 previews,
                 new ShareRoutes(database, access.shares(directory, database), new ShareUpdates(directory, database),

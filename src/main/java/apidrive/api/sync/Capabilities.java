@@ -24,6 +24,8 @@ final class Capabilities {
                         .with("preferredUploadType", "SHA1"))
                 .with("files_sharing", sharing(links, mayLink))
                 .with("activity", new Document().with("apiv2", List.of("filters", "rich-strings")))
+                .with("notifications", new Document()
+                        .with("ocs-endpoints", List.of("list", "get", "delete", "delete-all", "rich-strings")))
                 .with("systemtags", new Document().with("enabled", true))
                 .with("dav", dav())
                 .with("files", files());

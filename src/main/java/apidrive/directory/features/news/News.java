@@ -69,10 +69,18 @@ public record News(List<Share> shares, List<Arrival> arrivals, List<Stop> stops)
      * @param at      when the last one arrived
      */
     public record Arrival(FilePath folder, long files, List<String> senders, Instant at) {
+        /** Identifies it among a person's news, from 0 up. It changes when another file arrives. */
+        public int number() {
+            return (at + " " + files).hashCode() & Integer.MAX_VALUE;
+        }
     }
 
     /** The links of one person that have stopped in a space. {@code owner} is the person's display name. */
     public record Stop(String space, String owner, long links, Instant at) {
+        /** Identifies it among a person's news, from 0 up. */
+        public int number() {
+            return (at + " " + space + " " + owner).hashCode() & Integer.MAX_VALUE;
+        }
     }
 
     private record Added(UUID link, long files, List<String> senders, Instant at) {
@@ -101,6 +109,13 @@ public record News(List<Share> shares, List<Arrival> arrivals, List<Stop> stops)
             titles.put(space, Recipients.displayName(connection, space));
         }
         return titles;
+    }
+
+    /** Returns these news without the items that have these numbers. */
+    News without(List<Integer> numbers) {
+        return new News(shares.stream().filter(item -> !numbers.contains(item.number())).toList(),
+                arrivals.stream().filter(item -> !numbers.contains(item.number())).toList(),
+                stops.stream().filter(item -> !numbers.contains(item.number())).toList());
     }
 
     boolean isEmpty() {

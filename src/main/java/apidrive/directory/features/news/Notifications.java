@@ -14,9 +14,14 @@ import apidrive.common.sql.Sql;
 /** The news that a person has not seen yet, and the person's choice of e-mails. Thread-safe. */
 public final class Notifications {
     static final Duration MAX_AGE = Duration.ofDays(14);
+    private static final int MAX_DISMISSED = 200;  // several times as many as the news have at once
     private static final String SEEN = """
             SELECT GREATEST((SELECT seen_until FROM directory.notification WHERE account = ?), now() - ?::interval),
-                   now()""";
+                   now(), (SELECT dismissed FROM directory.notification WHERE account = ?) AS dismissed""";
+    private static final String DISMISS = """
+            INSERT INTO directory.notification AS old (account, dismissed) VALUES (?, ARRAY[?::integer])
+            ON CONFLICT (account) DO UPDATE SET dismissed = (excluded.dismissed || old.dismissed)[1:%d]"""
+            .formatted(MAX_DISMISSED);
     private static final String SET_SEEN = """
             INSERT INTO directory.notification AS old (account, seen_until) VALUES (?, LEAST(?::timestamptz, now()))
                 ON CONFLICT (account) DO UPDATE SET seen_until = GREATEST(old.seen_until, excluded.seen_until)""";
@@ -44,7 +49,7 @@ public final class Notifications {
     public record Unseen(News news, Instant until) {
     }
 
-    private record Span(Instant from, Instant until) {
+    private record Span(Instant from, Instant until, List<Integer> dismissed) {
     }
 
     private final Database database;
@@ -53,18 +58,25 @@ public final class Notifications {
         this.database = database;
     }
 
-    /** Returns the news of the last 14 days that the person has not seen. */
+    /** Returns the news of the last 14 days that the person has neither seen nor dismissed. */
     public Unseen unseen(UUID person) {
         return database.inTransactionByIndex(connection -> {
             Span span = Sql.first(connection, SEEN, row -> new Span(Instants.instant(row, 1),
-                    Instants.instant(row, 2)), person, MAX_AGE.toString()).orElseThrow();
-            return new Unseen(News.read(connection, person, span.from(), span.until()), span.until());
+                    Instants.instant(row, 2), Sql.list(row, "dismissed", Integer.class)),
+                    person, MAX_AGE.toString(), person).orElseThrow();
+            return new Unseen(News.read(connection, person, span.from(), span.until()).without(span.dismissed()),
+                    span.until());
         });
     }
 
     /** Hides the news up to this time. No e-mail is sent about them either. */
     public void markSeen(UUID person, Instant until) {
         database.update(SET_SEEN, person, until);
+    }
+
+    /** Hides the one item of the news that has this number. */
+    public void dismiss(UUID person, int number) {
+        database.update(DISMISS, person, number);
     }
 
     public Choice choice(UUID person) {
