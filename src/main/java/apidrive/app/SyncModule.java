@@ -4,6 +4,7 @@ import java.net.URI;
 import java.util.List;
 
 import apidrive.api.dav.DavMethods;
+import apidrive.api.sync.AvatarRoutes;
 import apidrive.api.sync.ServerRoutes;
 import apidrive.api.sync.SyncProtocol;
 import apidrive.api.sync.UserRoutes;
@@ -72,6 +73,7 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new VersionRoutes(database, new Listing(database), drives, responder),
                 new ActivityRoutes(database),
                 new NotificationRoutes(database, new Notifications(database)),
+                new AvatarRoutes(new Recipients(database)),
                 tags,
                 previews,
                 new ShareRoutes(database, access.shares(directory, database), new ShareUpdates(directory, database),

@@ -2,7 +2,10 @@ package apidrive.api.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.util.List;
+import javax.imageio.ImageIO;
 
 import apidrive.app.Shared;
 import apidrive.app.TestNode;
@@ -64,6 +67,41 @@ class SyncProtocolTest {
         assertThat(user.text("id")).hasValue(bob.name());
         assertThat(user.get("quota", Document.class).orElseThrow().number("free")).hasValue(750_000);
         assertThat(ada.client().status("GET", "/ocs/v1.php/cloud/users/" + bob.name())).isEqualTo(404);
+    }
+
+    @Test
+    void an_avatar_has_the_initials_of_the_display_name() throws IOException {
+        SyncApp bob = SyncApp.invite(admin, "bob");
+        String url = "/index.php/avatar/" + bob.name() + "/64";
+        Reply before = ada.client().get(url).is(200);
+        ada.client().get(url, "If-None-Match", before.header("ETag")).is(304);
+
+        admin.ok("PUT", "/api/admin/accounts/" + bob.name(), "DisplayName", "Ömer Brown");
+
+        Reply after = ada.client().get(url, "If-None-Match", before.header("ETag")).is(200);
+        assertThat(after.bytes()).isNotEqualTo(before.bytes());
+        assertThat(ImageIO.read(new ByteArrayInputStream(
+                ada.client().get("/remote.php/dav/avatars/" + bob.name() + "/9999.png").is(200).bytes())).getWidth())
+                .isEqualTo(512);
+        ada.client().get("/index.php/avatar/unknown/64").is(404);
+        TestClient.of(node).get(url).is(401);
+    }
+
+    /** The apps take 404 for "not installed". The desktop app would take an empty success for unsigned terms. */
+    @Test
+    void a_missing_feature_is_not_announced_and_not_found() {
+        assertThat(ada.client().get("/ocs/v2.php/cloud/capabilities?format=json").text())
+                .contains("\"versioning\":true", "\"activity\"", "\"ocs-endpoints\"", "\"systemtags\"")
+                .doesNotContain("comments", "user_status", "directEditing", "external", "push");
+        for (String route : List.of("apps/terms_of_service/terms", "core/navigation/apps", "apps/external/api/v1",
+                "apps/user_status/api/v1/user_status", "apps/files/api/v1/directEditing", "hovercard/v1/ada",
+                "apps/dashboard/api/v1/widgets", "apps/notifications/api/v2/push")) {
+            List.of("GET", "POST", "PUT").forEach(method ->
+                    assertThat(ada.client().status(method, "/ocs/v2.php/" + route)).as(route).isEqualTo(404));
+        }
+        List.of("PROPFIND", "POST").forEach(method ->
+                assertThat(ada.client().status(method, "/remote.php/dav/comments/files/1")).isEqualTo(404));
+        assertThat(ada.client().status("PUT", "/ocs/v2.php/cloud/users/" + ada.name())).isEqualTo(405);
     }
 
     @Test

@@ -63,7 +63,7 @@ class AndroidAppTest {
                 .forEach(required -> capabilities.one("ocs." + required));
         assertThat(capabilities.one("ocs.data.capabilities.files.undelete")).isEqualTo("true");
         app.get("/index.php/204").is(204);
-        app.get("/index.php/avatar/" + person.name() + "/128").is(404);  // the app draws the initials
+        app.get("/index.php/avatar/" + person.name() + "/128").is(200);
         app.head(files).is(200);
     }
 
