@@ -7,6 +7,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import apidrive.directory.people.credential.FileAddresses;
+import apidrive.directory.features.lock.Locks;
+import apidrive.directory.features.lock.LockExpiryJob;
+import apidrive.api.files.OpeningRoutes;
 import apidrive.api.accounts.ReadResource;
 import apidrive.api.admin.drive.FileAdminResource;
 import apidrive.api.admin.drive.LogResource;
@@ -168,8 +172,10 @@ final class DriveModule implements AutoCloseable {
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
                 new ZipDownloads(listing),
                 new Thumbnails(parsers, thumbnails, config.allowsUnconfinedConverters()), texts);
+        FileAddresses addresses = new FileAddresses(database);
         this.handlers = List.of(new FilesHandler(files, new PartRoutes(new SyncUploads(directory, database)),
-                new RestrictRoutes(new RestrictedFolders(directory, database))),
+                new RestrictRoutes(new RestrictedFolders(directory, database)),
+                new OpeningRoutes(new Locks(directory), addresses, access.authenticator())),
                 new ChangesHandler(new ChangeFeed(database), access.authenticator()),
                 new LinkHandler(files, access.links(database), traffic.rateLimit()));
         this.blobs = new Blobs(drives, responder, access.authenticator(), config.protocols().sosStrict());
@@ -186,7 +192,7 @@ final class DriveModule implements AutoCloseable {
                 responder);
         this.protocols = List.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs),
                 dtfc.protocol(), access.cloudstrype(database), cloudstrypeFiles, hifadhi.protocol(),
-                s3(database, isReady), new DavProtocol(dav, access.authenticator()),
+                s3(database, isReady), new DavProtocol(dav, access.authenticator(), addresses),
                 new SyncModule(context, access, directory, drives, dav, responder, files.thumbnails()).protocol());
 
         JobLock lock = context.jobLock();
@@ -208,6 +214,7 @@ final class DriveModule implements AutoCloseable {
         jobs.add(lock.guard(new LifecycleJob(directoryOn.apply(lock.database()), lock.database())));
         jobs.add(lock.guard(new MultipartCleanupJob(lock.database(), config.directory().restoreWindow())));
         jobs.add(lock.guard(new EndedSharesJob(lock.database())));
+        jobs.add(lock.guard(new LockExpiryJob(lock.database())));
         jobs.add(lock.guard(new LdapJob(lock.database(), context.directory().masterKey())));
         jobs.add(lock.guard(new AlertJob(lock.database())));
         jobs.add(new NewsMailJob(database, context.directory().connection()::isUp, access.mailer(),

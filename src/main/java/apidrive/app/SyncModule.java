@@ -3,6 +3,10 @@ package apidrive.app;
 import java.net.URI;
 import java.util.List;
 
+import apidrive.directory.people.credential.FileAddresses;
+import apidrive.directory.features.lock.Locks;
+import apidrive.api.sync.files.StreamingRoutes;
+import apidrive.api.sync.files.AppLocks;
 import apidrive.api.dav.DavMethods;
 import apidrive.api.sync.AvatarRoutes;
 import apidrive.api.sync.ServerRoutes;
@@ -57,15 +61,18 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
         Previews previews = new Previews(database, drives, thumbnails, deleted);
         TagRoutes tags = new TagRoutes(database, new Annotations(directory, database));
         URI url = context.config().publicUrl();
+        AppLocks locks = new AppLocks(new Locks(directory));
         Listings listings = new Listings(List.of(
                 new FavouriteProperty(favourites),
                 previews,
+                locks,
                 tags,
                 new ShareProperties(database, url),
                 new FileProperties(database)));
         return new SyncProtocol(List.of(
                 new ServerRoutes(access.policies(), access.shares(directory, database)),
                 new LoginRoutes(access.devices(database), new Credentials(database)),
+                new StreamingRoutes(database, new FileAddresses(database)),
                 new WipeRoutes(new Clients(database)),
                 new UserRoutes(new Profiles(database)),
                 new UploadRoutes(database, new SyncUploads(directory, database), dav, drives),
@@ -82,6 +89,6 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                 new InternalLinkRoutes(database),
                 new SearchField(database, access.search()),
                 new TreeRoutes(database, dav, listings, drives, responder, new FavouriteMethods(favourites, listings),
-                        new SearchMethod(access.search(), listings))), access.authenticator());
+                        new SearchMethod(access.search(), listings), locks)), access.authenticator());
     }
 }

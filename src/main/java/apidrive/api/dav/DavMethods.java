@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
+import java.util.function.Consumer;
+import apidrive.directory.files.version.FileVersion;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.directory.base.path.FilePath;
@@ -13,7 +15,7 @@ import apidrive.directory.files.version.FileStat;
 import apidrive.directory.files.version.Precondition;
 import apidrive.directory.files.version.WrittenVersion;
 import apidrive.directory.protocols.dav.DeadProperties;
-import apidrive.directory.protocols.dav.Locks;
+import apidrive.directory.features.lock.Locks;
 import apidrive.http.Answer;
 import apidrive.http.Drives;
 import apidrive.http.KnownParameters;
@@ -71,6 +73,18 @@ public final class DavMethods {
                 request.condition(request.path())), stat);
     }
 
+    /** Answers a GET, and passes the version that it is about to send to {@code listener}. */
+    Answer get(DavRequest request, Consumer<FileVersion> listener) {
+        requireValid(request);
+        return files.get(request, listener);
+    }
+
+    /** Answers a PUT that has a further condition, and passes the new version to {@code listener}. */
+    Answer put(DavRequest request, Precondition further, Consumer<FileVersion> listener) throws IOException {
+        requireValid(request);
+        return files.put(request, further, listener);
+    }
+
     /** Answers a PROPPATCH. {@code first} gets the updates of the body, and answers if they name its own property. */
     public Answer proppatch(DavRequest request, Function<List<PropertyUpdate>, Optional<Answer>> first)
             throws IOException {
@@ -86,8 +100,8 @@ public final class DavMethods {
 
     private Answer dispatch(DavRequest request) throws IOException {
         return switch (request.http().getMethod()) {
-            case "GET", "HEAD" -> files.get(request);
-            case "PUT" -> files.put(request);
+            case "GET", "HEAD" -> files.get(request, version -> { });
+            case "PUT" -> files.put(request, Precondition.NONE, version -> { });
             case "MKCOL" -> files.createFolder(request);
             case "DELETE" -> files.delete(request);
             case "COPY" -> files.transfer(request, false);

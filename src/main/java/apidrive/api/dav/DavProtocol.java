@@ -5,6 +5,8 @@ import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 import java.io.IOException;
 import java.util.Optional;
 
+import apidrive.directory.people.credential.FileAddresses;
+import apidrive.directory.base.secret.TokenText;
 import apidrive.common.config.ProtocolName;
 import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.right.Caller;
@@ -19,10 +21,12 @@ import jakarta.servlet.http.HttpServletRequest;
 public final class DavProtocol implements Protocol {
     private final DavMethods methods;
     private final Authenticator authenticator;
+    private final OneFile oneFile;
 
-    public DavProtocol(DavMethods methods, Authenticator authenticator) {
+    public DavProtocol(DavMethods methods, Authenticator authenticator, FileAddresses addresses) {
         this.methods = methods;
         this.authenticator = authenticator;
+        this.oneFile = new OneFile(methods, addresses, authenticator);
     }
 
     @Override
@@ -54,6 +58,10 @@ public final class DavProtocol implements Protocol {
     }
 
     private Answer authenticateAndDispatch(HttpServletRequest http) throws IOException {
+        Optional<TokenText> secret = OneFile.secret(http);
+        if (secret.isPresent()) {
+            return oneFile.answer(http, secret.get());
+        }
         Authenticator.admitLimited(http);
         if (!AuthHeaders.isSafe(http)) {
             return dispatch(http, Optional.of(authenticator.require(http)));

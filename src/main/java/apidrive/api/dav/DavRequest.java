@@ -44,7 +44,7 @@ public final class DavRequest {
         this.http = http;
         this.urls = urls;
         this.path = path;
-        this.ifHeader = IfHeader.parse(header("If").orElse(""), path, urls);
+        this.ifHeader = IfHeader.parse(header("If").map(EntityTags::withoutLocks).orElse(""), path, urls);
         this.tree = new DavTree(queries, caller.withLockTokens(ifHeader.tokens()));
         this.drive = drives.of(tree.caller(), http);
     }
@@ -135,7 +135,7 @@ public final class DavRequest {
     }
 
     /** Returns all conditions on the request's file or folder, whose exact path is {@code target}. */
-    Precondition condition(FilePath target) {
+    public Precondition condition(FilePath target) {
         if (target.isFolder()) {
             // Read before the transaction, so a change below the folder can still come between the two.
             String tag = header("If-Match").or(() -> header("If-None-Match")).flatMap(any -> tree.findVisible(target))
@@ -143,7 +143,8 @@ public final class DavRequest {
             return current -> Conditions.require(http, Optional.of(tag), Optional.empty());
         }
         return current -> {
-            Conditions.require(http, current.map(EntityTags::of), current.map(FileVersion::storedAt));
+            Conditions.require(http, current.map(version -> EntityTags.asSent(version, header("If-Match").orElse(""))),
+                    current.map(FileVersion::storedAt));
             ifCondition(target).require(current);
         };
     }

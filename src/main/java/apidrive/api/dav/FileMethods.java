@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
 
+import java.util.function.Consumer;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.directory.base.path.FilePath;
@@ -36,25 +37,31 @@ record FileMethods(Directory directory, ObjectResponder responder) {
     private static final String FOLDER_TEXT =
             "This is a WebDAV folder. Open its address in a file manager, and sign in with an app password.\n";
 
-    Answer get(DavRequest request) {
+    Answer get(DavRequest request, Consumer<FileVersion> listener) {
         FilePath path = request.path();
         Optional<FileVersion> found = path.isFolder() ? Optional.empty() : request.drive().find(path);
         if (found.isEmpty() && request.resource().path().isFolder()) {
             return Answer.of(200).body("text/plain" + Answer.CHARSET, FOLDER_TEXT.getBytes(UTF_8));
         }
         FileVersion file = found.orElseThrow(() -> FILE_NOT_FOUND.because("there is no file '" + path + "'"));
+        listener.accept(file);
         return responder.of(request.drive().open(path, file), EntityTags.of(file), file.object().label(),
                 file.storedAt(), Map.of(), request.http());
     }
 
-    Answer put(DavRequest request) throws IOException {
+    Answer put(DavRequest request, Precondition further, Consumer<FileVersion> listener) throws IOException {
         FilePath path = request.path();
         requireFile(request);
         UploadRequest sent = UploadRequest.of(request.http(), "");  // the path gives the name
         PutBody body = PutBody.of(request.http());
         Upload upload = new Upload(body, body.length(), label(sent.label(), path), Map.of(),
                 UploadPreconditions.ofSha256(sent.condition().expected()), StatProperties.read(request.http()));
-        return written(request.drive().write(path, upload, request.condition(path)), upload.stat());
+        WrittenVersion written = request.drive().write(path, upload, current -> {
+            request.condition(path).require(current);
+            further.require(current);
+        });
+        listener.accept(written.version());
+        return written(written, upload.stat());
     }
 
     /** Checks that the request's path is a file, or a free name in a folder that exists. */

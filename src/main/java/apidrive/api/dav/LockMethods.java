@@ -12,10 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.lock.Locks;
 import apidrive.common.xml.XmlElement;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.files.rows.Lock;
-import apidrive.directory.protocols.dav.Locks;
 import apidrive.directory.protocols.dav.Resource;
 import apidrive.http.Answer;
 import org.w3c.dom.Element;
@@ -44,13 +45,15 @@ record LockMethods(Locks locks, FileMethods files) {
 
     private Answer create(DavRequest request, Element body, Xml xml) throws IOException {
         Optional<FilePath> existing = request.tree().find(request.path()).map(Resource::path);
-        Lock lock = requested(body, existing.orElse(request.path()), xml, request);
-        if (existing.isPresent() || lock.path().isFolder()) {
-            locks.create(lock, request.caller(), request.condition(lock.path()));
+        FilePath path = existing.orElse(request.path());
+        Locks.Request wanted = requested(body, path, xml, request);
+        Lock lock;
+        if (existing.isPresent() || path.isFolder()) {
+            lock = locks.create(wanted, request.caller(), request.condition(path));
         } else {
-            request.tree().requireParent(lock.path());
-            request.condition(lock.path()).require(Optional.empty());
-            files.storeEmpty(request).commit(draft -> locks.createWithFile(lock, request.caller(), draft));
+            request.tree().requireParent(path);
+            request.condition(path).require(Optional.empty());
+            lock = files.storeEmpty(request).commit(draft -> locks.createWithFile(wanted, request.caller(), draft));
         }
         return answer(existing.isPresent() ? 200 : 201, lock, request).with(TOKEN_HEADER, "<" + uri(lock) + ">");
     }
@@ -68,18 +71,28 @@ record LockMethods(Locks locks, FileMethods files) {
     }
 
     /** Returns the XML of the property {@code lockdiscovery} (RFC 4918 §15.8). */
-    static String discovery(List<Lock> locks, DavUrls urls) {
-        return locks.isEmpty() ? "<d:lockdiscovery/>" : locks.stream().map(lock -> activeLock(lock, urls))
+    static String discovery(List<Lock> locks, DavRequest request) {
+        return locks.isEmpty() ? "<d:lockdiscovery/>" : locks.stream().map(lock -> activeLock(lock, request))
                 .collect(Collectors.joining("", "<d:lockdiscovery>", "</d:lockdiscovery>"));
     }
 
-    private static String activeLock(Lock lock, DavUrls urls) {
+    private static String activeLock(Lock lock, DavRequest request) {
         return "<d:activelock>" + kind(lock.isExclusive())
                 + XmlElement.of("d:depth").withText(lock.isRecursive() ? "infinity" : "0").toXml()
-                + lock.owner().orElse("")
+                + owner(lock, request.caller())
                 + XmlElement.of("d:timeout").withText("Second-" + lock.timeout().toSeconds()).toXml()
                 + XmlElement.of("d:locktoken").add("d:href", uri(lock)).toXml()
-                + XmlElement.of("d:lockroot").add("d:href", urls.href(lock.path())).toXml() + "</d:activelock>";
+                + XmlElement.of("d:lockroot").add("d:href", request.urls().href(lock.path())).toXml()
+                + "</d:activelock>";
+    }
+
+    /** Office programs show this text. Only the creator gets back what it sent, which may name anything. */
+    private static String owner(Lock lock, Caller caller) {
+        String name = XmlElement.of("d:owner").withText(lock.holder().displayName()).toXml();
+        if (lock.isCreatedBy(caller)) {
+            return lock.owner().orElse(name);
+        }
+        return caller.account().isPresent() ? name : "";
     }
 
     private static String kind(boolean isExclusive) {
@@ -87,7 +100,7 @@ record LockMethods(Locks locks, FileMethods files) {
                 + "<d:locktype><d:write/></d:locktype>";
     }
 
-    private static Lock requested(Element body, FilePath path, Xml xml, DavRequest request) {
+    private static Locks.Request requested(Element body, FilePath path, Xml xml, DavRequest request) {
         boolean isExclusive = has(body, "lockscope", "exclusive");
         if (!has(body, "locktype", "write") || isExclusive == has(body, "lockscope", "shared")) {
             throw MALFORMED.because("a lock must be an exclusive or a shared write lock");
@@ -96,8 +109,7 @@ record LockMethods(Locks locks, FileMethods files) {
         if (owner.orElse("").length() > MAX_OWNER_LENGTH) {
             throw TOO_LARGE.because("the owner of a lock has at most " + MAX_OWNER_LENGTH + " characters");
         }
-        return new Lock(UUID.randomUUID(), path, request.isRecursive(), isExclusive, Lock.creator(request.caller()),
-                owner, timeout(request));
+        return new Locks.Request(path, request.isRecursive(), isExclusive, owner, timeout(request));
     }
 
     private static boolean has(Element body, String child, String grandchild) {
@@ -106,11 +118,11 @@ record LockMethods(Locks locks, FileMethods files) {
 
     private static Duration timeout(DavRequest request) {
         return request.header("Timeout").map(SECONDS::matcher).filter(Matcher::find)
-                .map(found -> Duration.ofSeconds(Long.parseLong(found.group(1)))).orElse(Lock.MAX_TIMEOUT);
+                .map(found -> Duration.ofSeconds(Long.parseLong(found.group(1)))).orElse(Locks.MAX_TIMEOUT);
     }
 
     private static Answer answer(int status, Lock lock, DavRequest request) {
-        return Xml.answer(status, "prop", discovery(List.of(lock), request.urls()));
+        return Xml.answer(status, "prop", discovery(List.of(lock), request));
     }
 
     private static String uri(Lock lock) {

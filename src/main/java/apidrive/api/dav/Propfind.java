@@ -72,7 +72,7 @@ final class Propfind {
         live.put("d:creationdate", resource.createdAt().truncatedTo(ChronoUnit.SECONDS).toString());
         live.put("d:getlastmodified", HttpDate.of(resource.modifiedAt()));
         live.put("d:supportedlock", new Verbatim(LockMethods.SUPPORTED));
-        live.put("d:lockdiscovery", new Verbatim(LockMethods.discovery(resource.locks(), request.urls())));
+        live.put("d:lockdiscovery", new Verbatim(LockMethods.discovery(resource.locks(), request)));
         EntityTags.find(resource).ifPresent(tag -> live.put("d:getetag", tag));
         resource.version().ifPresent(version -> {
             live.put("d:getcontentlength", version.object().size());

@@ -5,6 +5,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.files.listing.Listing;
+import apidrive.directory.files.rows.Lock;
 import apidrive.common.sql.Page;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
@@ -63,6 +66,18 @@ public final class FileDocuments {
         version.lock().retention().ifPresent(retention -> file.with("RetainUntil", retention.until())
                 .with("RetentionMode", LowerCase.of(retention.mode().name())));
         return version.lock().hasLegalHold() ? file.with("HasLegalHold", true) : file;
+    }
+
+    /** Adds the member {@code Lock} to the document of a file, if it has one of the locks. */
+    static Document withLock(Document file, FilePath path, Listing.ShownLocks locks, Caller caller) {
+        return Lock.shown(locks.locks(), path).map(lock -> file.with("Lock", lock(lock, caller, locks.mayBreak())))
+                .orElse(file);
+    }
+
+    static Document lock(Lock lock, Caller caller, boolean mayBreakOthers) {
+        return new Document().with("Account", lock.holder().name().orElse(null)).with("Since", lock.since())
+                .with("Expires", lock.endsAt()).with("ByProgram", !lock.isPersonal())
+                .with("IsMine", lock.isCreatedBy(caller)).with("MayBreak", mayBreakOthers || lock.isCreatedBy(caller));
     }
 
     /** A version with its metadata and digests. */

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import java.util.function.Function;
+import apidrive.directory.base.path.FilePath;
 import apidrive.api.objects.UploadResource;
 import apidrive.common.gate.RequestClass;
 import apidrive.common.sql.Page;
@@ -71,8 +73,15 @@ public abstract class FileRoutes implements Handler {
         // First, so that the thread holds no page while it waits for a connection, and no tag is newer than the page.
         Listing.Folder folder = parts.listing().folder(request.path(), drive.caller());
         Page<Entry> page = drive.list(request.path(), request.listing());
-        return request.answer(FileDocuments
-                .page(page, entry -> FileDocuments.entry(entry.withNewTagUnless(folder.isCurrent())), Entry::path)
+        Function<Entry, FilePath> path = entry -> request.path().resolve(entry.path());
+        Listing.ShownLocks locks = !folder.hasLocks() ? Listing.ShownLocks.NONE
+                : parts.listing().locks(page.items().stream().map(path).toList(), drive.caller());
+        Function<Entry, Document> describe = entry -> {
+            Document document = FileDocuments.entry(entry.withNewTagUnless(folder.isCurrent()));
+            return locks.locks().isEmpty() ? document
+                    : FileDocuments.withLock(document, path.apply(entry), locks, drive.caller());
+        };
+        return request.answer(FileDocuments.page(page, describe, Entry::path)
                 .with("Rights", folder.rights().texts())
                 .with("Tag", folder.entry().total().map(FolderTotal::entityTag).orElse(null)));
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import java.util.List;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
@@ -40,11 +41,13 @@ import jakarta.servlet.http.HttpServletRequest;
 public final class FilesHandler extends FileRoutes {
     private final PartRoutes resumable;
     private final RestrictRoutes restricted;
+    private final OpeningRoutes opening;
 
-    public FilesHandler(Parts parts, PartRoutes resumable, RestrictRoutes restricted) {
+    public FilesHandler(Parts parts, PartRoutes resumable, RestrictRoutes restricted, OpeningRoutes opening) {
         super(parts);
         this.resumable = resumable;
         this.restricted = restricted;
+        this.opening = opening;
     }
 
     @Override
@@ -121,6 +124,7 @@ public final class FilesHandler extends FileRoutes {
             if (drive.caller().isAdministrator()) {
                 info.with("Root", version.object().id());  // also of private bytes, which the block list needs
             }
+            FileDocuments.withLock(info, path, parts.listing().locks(List.of(path), drive.caller()), drive.caller());
             Optional<Listing.Authored> written = parts.listing().author(path, drive.caller(), version);
             return request.answer(info.with("Id", Long.toString(parts.listing().id(path, drive.caller())))
                     .with("ModifiedBy", written.flatMap(Listing.Authored::author).orElse(null))
@@ -191,7 +195,7 @@ public final class FilesHandler extends FileRoutes {
                 .with("ETag", FileDocuments.tag(written.version())).with("Location", FileUrl.of(request.http(), path));
     }
 
-    /** Moves, copies, trashes, restores, rewinds or restricts a file or folder, sets a date, or zips. */
+    /** Moves, copies, trashes, restores, rewinds, restricts, locks or opens, sets a date, or zips. */
     private Answer change(FileRequest request, Drive drive, String secret) throws IOException {
         FilePath path = request.path();
         Precondition condition = request.condition();
@@ -232,8 +236,17 @@ public final class FilesHandler extends FileRoutes {
         if (request.isSet("unrestrict")) {
             return restricted.unrestrict(request, drive);
         }
+        if (request.isSet("lock")) {
+            return opening.lock(request, drive);
+        }
+        if (request.isSet("unlock")) {
+            return opening.unlock(request, drive);
+        }
+        if (request.isSet("address")) {
+            return opening.address(request, drive);
+        }
         throw MALFORMED.because("the query needs one of the parameters move, copy, trash, restore, rewind, touch, "
-                + "restrict, unrestrict and zip");
+                + "restrict, unrestrict, lock, unlock, address and zip");
     }
 
     private static FilePath restore(FileRequest request, Drive drive) {

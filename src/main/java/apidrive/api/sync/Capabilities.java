@@ -49,6 +49,7 @@ final class Capabilities {
     }
 
     private static Document files() {
-        return new Document().with("bigfilechunking", true).with("undelete", true).with("versioning", true);
+        return new Document().with("bigfilechunking", true).with("undelete", true).with("versioning", true)
+                .with("locking", "1.0");
     }
 }

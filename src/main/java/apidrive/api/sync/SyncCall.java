@@ -3,7 +3,6 @@ package apidrive.api.sync;
 import static apidrive.common.problem.Problem.METHOD_NOT_ALLOWED;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -40,8 +39,7 @@ public record SyncCall(HttpServletRequest http, String sentPath, Authenticator a
 
     /** The URL of the drive's pages as the client reaches them, without a slash at its end. */
     public String driveUrl() {
-        return (authenticator.isSecure(http) ? "https://" : "http://")
-                + Objects.requireNonNullElse(http.getHeader("Host"), http.getServerName()) + http.getContextPath();
+        return authenticator.driveUrl(http);
     }
 
     /** Returns the signed-in person. Throws UNAUTHENTICATED, and FORBIDDEN for a token without an account. */

@@ -141,7 +141,7 @@ public enum Problem {
     UPLOAD_LOCKED(423, "The upload is being written to",
             "Another request is writing to this upload. Send only one part at a time."),
     FILE_LOCKED(423, "The file or folder is locked",
-            "A WebDAV program has the file open. Close it there, or wait until the lock ends."),
+            "A person has locked it, or has it open in a program. They, the owner or a manager can unlock it."),
     REPLAYED_CALL(425, "The call may be a replay",
             "The server that sent the call signs it again by itself. If the error lasts, check the clocks of the "
                     + "servers."),

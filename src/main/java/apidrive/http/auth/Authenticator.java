@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
+import java.util.Objects;
 import apidrive.common.config.PublicAccess;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
@@ -242,6 +243,13 @@ public final class Authenticator {
     /** Whether the client uses TLS, possibly to a proxy. */
     public boolean isSecure(HttpServletRequest request) {
         return ClientAddressResolver.isSecure(addresses, request);
+    }
+
+    /** The URL of the drive as this client reaches it, without a slash at its end. */
+    public String driveUrl(HttpServletRequest request) {
+        return (isSecure(request) ? "https://" : "http://")
+                + Objects.requireNonNullElse(request.getHeader("Host"), request.getServerName())
+                + request.getContextPath();
     }
 
     /** Returns an already authenticated client as a {@link Caller} for rights checks. */

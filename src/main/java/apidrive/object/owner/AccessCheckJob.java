@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class AccessCheckJob implements Job {
     private static final Logger LOG = LoggerFactory.getLogger(AccessCheckJob.class);
     private static final Duration INTERVAL = Duration.ofSeconds(4);  // twice this is less than ten seconds
-    /** HTTP statuses. Other obstacles, such as a WebDAV lock or a full quota, may be gone when the upload ends. */
+    /** HTTP statuses. Other obstacles, such as a lock or a full quota, may be gone when the upload ends. */
     private static final Set<Integer> ACCESS_DENIED = Set.of(401, 403, 404);
 
     /** One running request. It is not cancelled after {@link #close}, which may be called twice. */

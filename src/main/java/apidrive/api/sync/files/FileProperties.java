@@ -68,12 +68,19 @@ public record FileProperties(Database database) implements PropertySource {
      * <p>The tag of a folder changes with the data fingerprint. After an upload, an app still has the folder's earlier
      * tag. If a restore brought that tag back, the app would find the loss only later, and take it for a deletion.
      * The tag also changes with the role in a group, because an app reads rights again only in changed folders.
+     *
+     * <p>The tag of a file changes with a lock that stops the app, which only then makes its copy read-only. The
+     * person's own lock changes nothing, because the app would take their unsent edits for a conflict.
      */
     static String entityTag(TreeEntry entry, PersonalTree tree) {
         String tag = EntityTags.find(entry.resource())
                 .orElseThrow(() -> FORBIDDEN.because("you may not list '" + entry.path() + "'"));
-        return !entry.isFolder() ? tag : "\"" + Hashing.farmHashFingerprint64()
-                .hashString(tag + tree.dataFingerprint() + entry.kind(), UTF_8) + "\"";
+        if (!entry.isFolder()) {
+            return entry.resource().shownLock().filter(lock -> !lock.isHeldBy(tree.caller()))
+                    .map(lock -> EntityTags.withLock(tag, lock)).orElse(tag);
+        }
+        return "\"" + Hashing.farmHashFingerprint64().hashString(tag + tree.dataFingerprint() + entry.kind(), UTF_8)
+                + "\"";
     }
 
     /**

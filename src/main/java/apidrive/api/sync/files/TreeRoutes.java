@@ -32,7 +32,8 @@ import jakarta.servlet.http.HttpServletRequestWrapper;
 
 /** WebDAV on the tree of the signed-in person. */
 public record TreeRoutes(Database database, DavMethods dav, Listings listings, Drives drives,
-        ObjectResponder responder, FavouriteMethods favourites, SearchMethod search) implements SyncRoutes {
+        ObjectResponder responder, FavouriteMethods favourites, SearchMethod search, AppLocks locks)
+        implements SyncRoutes {
     private static final String OVERWRITE = "Overwrite";
 
     @Override
@@ -76,6 +77,8 @@ public record TreeRoutes(Database database, DavMethods dav, Listings listings, D
             case "COPY" -> transfer(request, path);
             case "PROPPATCH" -> dav.proppatch(davRequest(request, path), all -> favourites.patch(request, path, all));
             case "REPORT" -> favourites.report(request, path);
+            case "LOCK", "UNLOCK" -> AppLocks.isOfPerson(request)
+                    ? locks.answer(request, path, davRequest(request, path)) : change(request, path);
             default -> change(request, path);
         };
     }

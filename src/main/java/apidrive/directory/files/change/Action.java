@@ -28,7 +28,7 @@ public enum Action {
     /** Deletes a multipart upload, or a part of it. */
     ABORT,
     LOCK,
-    /** Refreshes or releases a WebDAV lock. */
+    /** Refreshes or releases a lock. */
     CHANGE_LOCK,
     /** Sets the {@link FileStat} of a file. */
     TOUCH,

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import java.util.function.Predicate;
 import apidrive.common.tree.Label;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
@@ -251,7 +252,7 @@ public final class Change {
         encryption.requireUnencrypted();
     }
 
-    /** Throws FILE_LOCKED if a WebDAV lock keeps the caller from writing this file, or adding to this folder. */
+    /** Throws FILE_LOCKED if a lock keeps the caller from writing this file, or adding to this folder. */
     public void requireUnlocked(int space, FilePath path) throws SQLException {
         LockRows.requireWritable(connection(), space, path, caller);
     }
@@ -263,7 +264,7 @@ public final class Change {
         }
     }
 
-    /** Throws FILE_LOCKED unless the WebDAV locks let the caller remove a path; returns those that end with it. */
+    /** Throws FILE_LOCKED unless the locks let the caller remove a path; returns those that end with it. */
     public List<Lock> requireRemovable(LockedPath target) throws SQLException {
         return !target.state().hasLocks() ? List.of()
                 : LockRows.requireRemovable(connection(), target.found().space(), target.path(), caller);
@@ -288,7 +289,7 @@ public final class Change {
                 caller.uploader(path) == null ? rights : Rights.ALL, found.grants());
     }
 
-    /** Creates the entries of a path that are missing. Checks WebDAV locks and mounts, but no rights. */
+    /** Creates the entries of a path that are missing. Checks locks and mounts, but no rights. */
     EntryPath createEntries(LockedPath target) throws SQLException {
         FilePath path = target.path();
         List<Long> entries = new ArrayList<>(target.found().entries());
@@ -305,22 +306,35 @@ public final class Change {
     }
 
     /**
-     * Finds and locks a file or folder that the caller may see and is about to move or delete, and ends its WebDAV
-     * locks. Throws FILE_NOT_FOUND, FILE_LOCKED, and MALFORMED for a top folder.
+     * Finds and locks a file or folder that the caller may see and is about to remove, and ends the {@link Lock}s on
+     * it. Throws FILE_NOT_FOUND, FILE_LOCKED, and MALFORMED for a top folder.
      */
     public ChangeTarget target(FilePath path) throws SQLException {
-        if (path.isTop()) {
-            throw MALFORMED.because("the top folder of a space cannot be moved or deleted");
-        }
-        return target(lock(path));
+        return target(lockBelowTop(path));
     }
 
     /** Like {@link #target(FilePath)}, for a path that has just been locked. */
     public ChangeTarget target(LockedPath locked) throws SQLException {
+        return target(locked, lock -> true);
+    }
+
+    /** Like {@link #target(FilePath)}, for a move in the space, which the locks of people follow. */
+    ChangeTarget targetOfMove(FilePath path) throws SQLException {
+        return target(lockBelowTop(path), lock -> !lock.isPersonal());
+    }
+
+    private LockedPath lockBelowTop(FilePath path) throws SQLException {
+        if (path.isTop()) {
+            throw MALFORMED.because("the top folder of a space cannot be moved or deleted");
+        }
+        return lock(path);
+    }
+
+    private ChangeTarget target(LockedPath locked, Predicate<Lock> isEnding) throws SQLException {
         if (!locked.found().isVisible()) {
             throw PathLookup.notFound(locked.path());
         }
-        List<Lock> ended = requireRemovable(locked);
+        List<Lock> ended = requireRemovable(locked).stream().filter(isEnding).toList();
         if (!ended.isEmpty()) {  // otherwise the change needs no connection
             LockRows.delete(connection(), locked.found().space(), ended);
         }

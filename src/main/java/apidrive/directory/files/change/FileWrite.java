@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
+import apidrive.directory.files.rows.LockRows;
 import apidrive.common.name.FileName;
 import apidrive.directory.base.path.EntryId;
 import apidrive.directory.base.path.FilePath;
@@ -92,6 +93,7 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
         EntryPath document = EntryPath.of(folder, key, file);
         if (holder.backupKey().isPresent()) {
             String backupKey = holder.backupKey().get();
+            LockRows.follow(connection, folder.path().child(backupKey), document);
             EntryPath backup = new FileWrite(change, VersionDraft.of(old))
                     .create(change.lock(folder.path().child(backupKey))).file();
             EntryRows.moveProperties(connection, folder.space(), file, backup.entry().orElseThrow());

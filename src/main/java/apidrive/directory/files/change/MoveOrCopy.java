@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.sql.SQLException;
 import java.util.Optional;
 
+import apidrive.directory.files.rows.LockRows;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Right;
 import apidrive.directory.files.log.EntryPath;
@@ -24,7 +25,7 @@ public final class MoveOrCopy {
     /** Moves a file or folder, and returns its new path. */
     public static FilePath move(Change change, FilePath from, FilePath newPath, Precondition condition,
             boolean isOverwrite) throws SQLException {
-        ChangeTarget source = change.target(from);
+        ChangeTarget source = change.targetOfMove(from);
         Found folder = change.destinationFolder(newPath);
         condition.require(source.current());
         source.require(Right.CHANGE);
@@ -48,11 +49,14 @@ public final class MoveOrCopy {
             change.requireUnlocked(folder.space(), folder.path());
             FolderRows.requirePathsFit(change.connection(), source.space(), source.entry(), from, newPath);
             change.move(source.entry(), folder, newPath.key());
+            if (source.locked().state().hasLocks()) {
+                LockRows.follow(change.connection(), from, EntryPath.of(folder, newPath.key(), source.entry()));
+            }
         } else if (holder.get().row().entry() == source.entry()) {
             return newPath;
         } else {
             requireOverwrite(newPath, isOverwrite || holder.get().isSave());
-            moveOntoFile(change, source, folder, newPath.key(), holder.get());
+            moveOntoFile(change, change.target(source.locked()), folder, newPath.key(), holder.get());
         }
         if (source.folder() == folder.last() && !from.isFolder() && !from.isPublic()) {
             Renames.record(change.connection(), change.caller(), change.now(), source, newPath.key());

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import apidrive.directory.files.rows.LockRows;
+import apidrive.directory.files.rows.Lock;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
@@ -44,8 +46,13 @@ public final class Listing {
     public record Authored(FileVersion version, Optional<String> author, Optional<String> sender) {
     }
 
-    /** A folder and the caller's rights to it. {@code isCurrent} is as in {@link PathDetails}. */
-    public record Folder(Entry entry, Rights rights, boolean isCurrent) {
+    /** A folder and the caller's rights to it. The flags are as in {@link PathDetails} and {@link PathState}. */
+    public record Folder(Entry entry, Rights rights, boolean isCurrent, boolean hasLocks) {
+    }
+
+    /** The locks that people {@linkplain Lock#shown see} on some files, and whether the caller may break them. */
+    public record ShownLocks(List<Lock> locks, boolean mayBreak) {
+        public static final ShownLocks NONE = new ShownLocks(List.of(), false);
     }
 
     /**
@@ -102,7 +109,17 @@ public final class Listing {
                 PathDetails.findCurrent(database, path, caller).orElseThrow(() -> PathLookup.notFound(path));
         Found found = details.state().found();
         return new Folder(new Entry(found.last(), path.name(), details.storedAt(), Optional.empty(),
-                details.shownTotal()), found.rights(), details.isCurrent());
+                details.shownTotal()), found.rights(), details.isCurrent(), details.state().hasLocks());
+    }
+
+    /** Returns the locks on files of one space that the caller has found. Anonymous callers get none. */
+    public ShownLocks locks(List<FilePath> files, Caller caller) {
+        return files.isEmpty() || !seesAuthors(caller) ? ShownLocks.NONE : database.inSnapshot(connection -> {
+            int space = PathLookup.find(connection, files.get(0), caller).space();
+            List<Lock> locks = LockRows.on(connection, space, files);
+            return new ShownLocks(locks,
+                    !locks.isEmpty() && LockRows.mayBreak(connection, files.get(0).space(), caller));
+        });
     }
 
     /** Checks that a file or folder exists, and that the caller has these rights to it. */

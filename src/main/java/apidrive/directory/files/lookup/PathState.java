@@ -19,7 +19,7 @@ import apidrive.directory.files.version.S3Columns;
  * All that a read of a path needs, from one statement, which needs no transaction.
  *
  * @param bucket   the folder at the top of the space that contains the path; empty if there is none
- * @param hasLocks false if there is no WebDAV lock on the path, above it or below it
+ * @param hasLocks false if there is no lock on the path, above it or below it
  * @param current  the current version; empty for a folder, and if the file does not exist
  */
 public record PathState(Found found, Optional<Bucket> bucket, boolean hasLocks, Optional<Current> current) {

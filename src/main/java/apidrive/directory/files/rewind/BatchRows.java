@@ -51,7 +51,7 @@ final class BatchRows {
                                           WHERE folder.bucket = present.bucket
                                             AND folder.key || step.key = present.key)
                         THEN directory.lock_refusal(space, step.entry) IS NOT NULL END""";
-    /** A null parent is the trash. WebDAV locks end, as they do when a client moves a file. */
+    /** A null parent is the trash. The locks on the entries end. */
     private static final String MOVE = """
             WITH leaving AS (
                 SELECT found.*, step.*

@@ -1,6 +1,8 @@
 package apidrive.directory.files.rows;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -9,29 +11,34 @@ import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Subjects;
 
 /**
- * A WebDAV write lock (RFC 4918 §7). A lock on a folder also prevents adding and removing its children.
+ * A write lock (RFC 4918 §7), which all protocols obey. A lock on a folder also prevents adding and removing its
+ * children.
  *
- * @param creator identifies the only client that can use the token
- * @param owner   how that client describes its user, as XML
- * @param timeout the time until the lock ends
+ * @param isPersonal whether all devices of its holder may write; otherwise only the program that sends the token
+ * @param owner      how that program describes its user, as XML
+ * @param timeout    the time from now until {@code endsAt}, in whole seconds
  */
-public record Lock(UUID token, FilePath path, boolean isRecursive, boolean isExclusive, String creator,
-        Optional<String> owner, Duration timeout) {
-    /** The longest time for which a crashed client keeps a file locked. */
-    public static final Duration MAX_TIMEOUT = Duration.ofHours(1);
-
-    /** Shortens the timeout to {@link #MAX_TIMEOUT}. */
-    public Lock {
-        timeout = timeout.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : timeout;
+public record Lock(UUID token, FilePath path, boolean isRecursive, boolean isExclusive, boolean isPersonal,
+        Holder holder, Optional<String> owner, Instant since, Instant endsAt, Duration timeout) {
+    /**
+     * The account or token that has created a lock.
+     *
+     * @param creator     its {@link Lock#creator}
+     * @param name        the short name of the account; empty for a token without one
+     * @param displayName how to call it before people
+     */
+    public record Holder(String creator, Optional<String> name, String displayName) {
     }
 
-    /** Returns the {@link #creator} of this caller's locks. */
+    /** Returns the text that identifies this caller as the creator of locks. */
     public static String creator(Caller caller) {
         return caller.account().map(Subjects::account).orElse("token " + caller.name());
     }
 
-    public Lock withTimeout(Duration other) {
-        return new Lock(token, path, isRecursive, isExclusive, creator, owner, other);
+    /** Returns the lock that people see on a file: one on the file itself, and a program's before a person's. */
+    public static Optional<Lock> shown(List<Lock> locks, FilePath file) {
+        return locks.stream().filter(lock -> !file.isFolder() && lock.path.equals(file))
+                .reduce((first, other) -> first.isPersonal ? other : first);
     }
 
     boolean covers(FilePath other) {
@@ -42,12 +49,18 @@ public record Lock(UUID token, FilePath path, boolean isRecursive, boolean isExc
         return covers(other.path) || other.covers(path);
     }
 
+    /** A person who has locked a file can still open it in a program. */
     public boolean conflictsWith(Lock other) {
-        return (isExclusive || other.isExclusive) && overlaps(other);
+        boolean isOwn = (isPersonal || other.isPersonal) && holder.creator.equals(other.holder.creator);
+        return (isExclusive || other.isExclusive) && overlaps(other) && !isOwn;
     }
 
-    /** Whether the caller has created this lock, and has sent its token. */
+    public boolean isCreatedBy(Caller caller) {
+        return holder.creator.equals(creator(caller));
+    }
+
+    /** Whether the caller has created this lock, and has sent its token if it is a program's. */
     public boolean isHeldBy(Caller caller) {
-        return caller.lockTokens().contains(token) && creator.equals(creator(caller));
+        return isCreatedBy(caller) && (isPersonal || caller.lockTokens().contains(token));
     }
 }

@@ -12,12 +12,21 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import java.sql.ResultSet;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Objects;
+import apidrive.directory.base.right.GroupRole;
+import apidrive.directory.base.right.Roles;
+import apidrive.directory.files.log.EntryPath;
+import apidrive.common.sql.Instants;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Sql;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 
-/** Reads WebDAV locks, and enforces them for all protocols. The calling method owns the transaction. */
+/** Reads locks, and enforces them for all protocols. The calling method owns the transaction. */
 public final class LockRows {
     /**
      * The condition that the row {@code lock} applies: its creator is still signed in, and may still change the path.
@@ -36,15 +45,30 @@ public final class LockRows {
                      WHERE granted.space = lock.space AND granted.entry = ANY (lock.entries) AND may_change
                        AND subject = ANY (ARRAY[lock.creator, lock.address, 'everybody'] || (
                            SELECT subjects FROM directory.account_subjects(me.account, NULL, NULL, false)))))))""";
+    /** The columns of the row {@code lock} that {@link #lock} reads. */
+    public static final String COLUMNS = """
+            token, path, is_recursive, is_exclusive, is_personal, creator, owner, created_at, ends_at,
+            ceil(extract(epoch FROM ends_at - now())) AS seconds,
+            (SELECT name FROM directory.account WHERE account = lock.account) AS name,
+            (SELECT COALESCE(NULLIF(display_name, ''), name) FROM directory.account
+              WHERE account = lock.account) AS display_name""";
     private static final String ABOVE_OR_BELOW = """
-            SELECT token, path, is_recursive, is_exclusive, creator, owner, ceil(extract(epoch FROM ends_at - now()))
-              FROM directory.lock
+            SELECT %s FROM directory.lock
              WHERE space = ? AND (path = ? OR right(path, 1) IN ('', '/') AND starts_with(?, path)
-                                  OR ? AND starts_with(path, ?)) AND
-            """ + IS_VALID;
+                                  OR ? AND starts_with(path, ?)) AND %s""".formatted(COLUMNS, IS_VALID);
     /** Leaves out the locks of higher folders that cover nothing below them. There can be thousands of those. */
     private static final String RELEVANT = ABOVE_OR_BELOW + " AND (is_recursive OR starts_with(path, ?))";
+    private static final String ON_FILES =
+            "SELECT %s FROM directory.lock WHERE space = ? AND path = ANY (?) AND %s".formatted(COLUMNS, IS_VALID);
+    private static final String FOLLOW = """
+            UPDATE directory.lock
+               SET path = ? || substr(path, length(?) + 1),
+                   entries = ?::bigint[] || entries[array_position(entries, moved) + 1:]
+              FROM (SELECT ?::bigint) AS given (moved)
+             WHERE space = ? AND is_personal AND moved = ANY (entries)""";
     private static final String DELETE = "DELETE FROM directory.lock WHERE space = ? AND token = ?";
+    private static final DateTimeFormatter MINUTE =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private LockRows() {
     }
@@ -61,6 +85,12 @@ public final class LockRows {
     /** Returns at least the locks that apply to a path or to its folder, and those below it. */
     public static List<Lock> around(Connection connection, int space, FilePath path) throws SQLException {
         return read(connection, space, path, path.isFolder());
+    }
+
+    /** Returns the locks on these files of one space, without those on the folders above them. */
+    public static List<Lock> on(Connection connection, int space, List<FilePath> files) throws SQLException {
+        return files.isEmpty() ? List.of() : Sql.rows(connection, ON_FILES, row -> lock(row, files.get(0).space()),
+                space, Sql.array(connection, "text", files, FilePath::toString));
     }
 
     /** Whether there is a lock on a path, on any folder above it, or below it. */
@@ -87,9 +117,15 @@ public final class LockRows {
         List<Lock> inside = locks.stream().filter(lock -> path.contains(lock.path())).toList();
         if (!caller.isAdministrator()) {
             requireOneHeld(covering(locks, path.parent()), caller);
-            requireCovered(inside, locks.stream().filter(lock -> lock.isHeldBy(caller)).toList());
+            requireCovered(requireOwnIfPersonal(inside, caller),
+                    locks.stream().filter(lock -> !lock.isPersonal() && lock.isHeldBy(caller)).toList(), caller);
         }
         return inside;
+    }
+
+    /** Whether the caller may end the locks of others in a space: its owner, its managers and administrators may. */
+    public static boolean mayBreak(Connection connection, String space, Caller caller) throws SQLException {
+        return caller.isAdministrator() || Roles.has(connection, space, caller, GroupRole.MANAGER);
     }
 
     public static void delete(Connection connection, int space, List<Lock> locks) throws SQLException {
@@ -98,36 +134,68 @@ public final class LockRows {
         }
     }
 
-    public static ProblemException locked(Lock lock) {
-        return FILE_LOCKED.because("a program has locked the file or folder through WebDAV; close it there, or try "
-                + "again in " + lock.timeout().plusMinutes(1).minusSeconds(1).toMinutes() + " min");
+    /** Lets the locks of people follow the file or folder that has moved from a path to another. */
+    public static void follow(Connection connection, FilePath from, EntryPath to) throws SQLException {
+        Sql.run(connection, FOLLOW, to.path().toString(), from.toString(),
+                connection.createArrayOf("bigint", to.entries().toArray()), to.entry().orElseThrow(), to.space());
     }
 
-    /** Several locks on one path are shared locks, so one of them is enough. */
+    /** The error for a caller that a lock stops. Only people with an account learn who has which file. */
+    public static ProblemException locked(Lock lock, Caller caller) {
+        if (caller.account().isEmpty() && !caller.isAdministrator()) {
+            return FILE_LOCKED.because("another person or program has locked this; try again later");
+        }
+        boolean isOwn = lock.isCreatedBy(caller);
+        return FILE_LOCKED.because("'%s' has been locked by %s since %s%s; %s".formatted(lock.path().name(),
+                isOwn ? "you" : lock.holder().displayName(), MINUTE.format(lock.since()),
+                lock.isPersonal() ? "" : ", and is open in a program",
+                isOwn ? "close it there, or unlock it in the browser" : "ask them, or a manager, to unlock it"));
+    }
+
+    /** Reads {@link #COLUMNS}. */
+    public static Lock lock(ResultSet row, String space) throws SQLException {
+        Lock.Holder holder = new Lock.Holder(row.getString("creator"), Optional.ofNullable(row.getString("name")),
+                Objects.requireNonNullElse(row.getString("display_name"), "A script"));
+        return new Lock(row.getObject("token", UUID.class), FilePath.parse(space, row.getString("path")),
+                row.getBoolean("is_recursive"), row.getBoolean("is_exclusive"), row.getBoolean("is_personal"), holder,
+                Optional.ofNullable(row.getString("owner")), Instants.instant(row, "created_at"),
+                Instants.instant(row, "ends_at"), Duration.ofSeconds(row.getLong("seconds")));
+    }
+
+    /** Several locks of programs on one path are shared locks, so one of them is enough. */
     private static void requireOneHeld(List<Lock> locks, Caller caller) {
-        if (!locks.isEmpty() && locks.stream().noneMatch(lock -> lock.isHeldBy(caller))) {
-            throw locked(locks.get(0));
+        List<Lock> ofPrograms = requireOwnIfPersonal(locks, caller);
+        if (!ofPrograms.isEmpty() && ofPrograms.stream().noneMatch(lock -> lock.isHeldBy(caller))) {
+            throw locked(ofPrograms.get(0), caller);
         }
     }
 
+    /** Throws FILE_LOCKED if another person has one of the locks; returns those of programs. */
+    private static List<Lock> requireOwnIfPersonal(List<Lock> locks, Caller caller) {
+        for (Lock lock : locks) {
+            if (lock.isPersonal() && !lock.isHeldBy(caller)) {
+                throw locked(lock, caller);
+            }
+        }
+        return locks.stream().filter(lock -> !lock.isPersonal()).toList();
+    }
+
     /** Throws FILE_LOCKED unless a held lock covers the path of each lock. Comparing all pairs could take seconds. */
-    private static void requireCovered(List<Lock> locks, List<Lock> held) {
+    private static void requireCovered(List<Lock> locks, List<Lock> held, Caller caller) {
         Map<List<String>, Boolean> isRecursive = held.stream()
                 .collect(Collectors.toMap(lock -> lock.path().keys(), Lock::isRecursive, Boolean::logicalOr));
         for (Lock lock : locks) {
             List<String> keys = lock.path().keys();
             if (!isRecursive.containsKey(keys) && IntStream.range(0, keys.size())
                     .noneMatch(depth -> isRecursive.getOrDefault(keys.subList(0, depth), false))) {
-                throw locked(lock);
+                throw locked(lock, caller);
             }
         }
     }
 
     private static List<Lock> read(Connection connection, int space, FilePath path, boolean includesBelow)
             throws SQLException {
-        return Sql.rows(connection, RELEVANT, row -> new Lock(row.getObject(1, UUID.class),
-                FilePath.parse(path.space(), row.getString(2)), row.getBoolean(3), row.getBoolean(4), row.getString(5),
-                Optional.ofNullable(row.getString(6)), Duration.ofSeconds(row.getLong(7))),
+        return Sql.rows(connection, RELEVANT, row -> lock(row, path.space()),
                 space, path.toString(), path.toString(), includesBelow, path.toString(),
                 path.isTop() ? "" : path.parent().toString());
     }

@@ -26,7 +26,7 @@ public record Clients(Database database) {
              WHERE account = ? AND kind NOT IN ('password', 'link') AND (ends_at IS NULL OR ends_at > now())
              UNION ALL
             SELECT id, 'session', user_agent, host(client), created_at, used_at
-              FROM directory.session WHERE account = ? AND LEAST(ends_at, used_at + max_idle) > now()
+              FROM directory.session WHERE account = ? AND file IS NULL AND LEAST(ends_at, used_at + max_idle) > now()
              UNION ALL
             SELECT id, 'wipe', name, NULL, created_at, used_at FROM directory.device_wipe WHERE account = ?
              ORDER BY used_at DESC NULLS LAST, id LIMIT ?""";

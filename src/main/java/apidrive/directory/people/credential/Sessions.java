@@ -63,6 +63,7 @@ public final class Sessions {
                    %s
               FROM directory.session LEFT JOIN directory.account USING (account)
              WHERE is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND LEAST(ends_at, used_at + max_idle) > now()
+               AND file IS NULL
             """.formatted(FactorRequirement.IS_UNMET, LastUse.COLUMN);
     private static final String BY_ID = SELECT + "AND id = ?";
     private static final String BY_REFRESH_TOKEN = SELECT + "AND ? IN (id, request) AND kind = 'program'";
@@ -91,9 +92,14 @@ public final class Sessions {
     private static final String DELETE_ALL =
             "DELETE FROM directory.session WHERE account = ? AND id IS DISTINCT FROM ?::uuid";
     private static final String DELETE_CREATED_BY = "DELETE FROM directory.session WHERE creator = ?";
-    /** An idle session admits no new request, but its row stays: it may be idle because of a long transfer. */
-    private static final String DELETE_ENDED =
-            "DELETE FROM directory.session WHERE ends_at <= (SELECT directory.guarded(now()))";
+    /**
+     * An idle session admits no new request, but its row stays: it may be idle because of a long transfer. An expired
+     * one stays until its {@link FileAddresses} have expired too.
+     */
+    private static final String DELETE_ENDED = """
+            DELETE FROM directory.session AS ended
+             WHERE ends_at <= (SELECT directory.guarded(now()))
+               AND NOT EXISTS (SELECT FROM directory.session WHERE parent = ended.id)""";
 
     /** How a client uses the secret of its session. */
     public enum Kind {

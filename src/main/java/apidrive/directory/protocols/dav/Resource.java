@@ -36,6 +36,11 @@ public record Resource(FilePath path, long id, Rights rights, Instant createdAt,
         return version.map(file -> file.object().size()).or(() -> total.map(FolderTotal::bytes)).orElse(0L);
     }
 
+    /** The lock that people {@linkplain Lock#shown see} on a file. */
+    public Optional<Lock> shownLock() {
+        return Lock.shown(locks, path);
+    }
+
     public Resource withTotal(FolderTotal other) {
         return new Resource(path, id, rights, createdAt, version, properties, locks, Optional.of(other), isCurrent,
                 isBesideFile);

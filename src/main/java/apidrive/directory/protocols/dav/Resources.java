@@ -101,14 +101,17 @@ public final class Resources {
     }
 
     /**
-     * Visits the entries with these numbers that the caller may see, in order, while no transaction is open. They come
-     * without their locks: any account can share a thousand folders with the caller, each below a hundred locks.
+     * Visits the entries with these numbers that the caller may see, in order, while no transaction is open. They lack
+     * the locks of folders: any account can share a thousand entries with the caller, each below a hundred locks.
      */
     public void forEachById(List<Long> ids, Caller caller, Visitor visitor) throws IOException {
         for (List<Long> batch : Lists.partition(ids, PathDetails.BATCH)) {
             for (PathDetails found : database.inSnapshot(connection ->
                     PathDetails.findByIds(connection, batch, caller))) {
-                visitor.visit(resource(found, List.of()));
+                Found file = found.state().found();
+                boolean mayBeLocked = found.state().hasLocks() && !file.path().isFolder();
+                visitor.visit(resource(found, !mayBeLocked ? List.of() : database.inSnapshot(connection ->
+                        LockRows.on(connection, file.space(), List.of(file.path())))));
             }
         }
     }

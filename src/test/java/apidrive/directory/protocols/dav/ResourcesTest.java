@@ -12,7 +12,7 @@ import java.util.UUID;
 
 import apidrive.common.sql.PageLimit;
 import apidrive.directory.RowsOnly;
-import apidrive.directory.files.rows.Lock;
+import apidrive.directory.features.lock.Locks;
 import apidrive.directory.files.version.Precondition;
 import org.junit.jupiter.api.Test;
 
@@ -20,16 +20,18 @@ class ResourcesTest extends RowsOnly {
     private final Resources resources = new Resources(runner);
 
     @Test
-    void a_listing_by_id_reads_no_locks() throws IOException {
-        put(ada, "ada/file", 1);
-        new Locks(directory).create(new Lock(UUID.randomUUID(), path("ada/file"), false, true, Lock.creator(ada),
-                Optional.empty(), Lock.MAX_TIMEOUT), ada, Precondition.NONE);
+    void a_listing_by_id_reads_no_locks_of_folders() throws IOException {
+        put(ada, "ada/folder/file", 1);
+        Locks locks = new Locks(directory);
+        locks.create(new Locks.Request(path("ada/folder/"), true, true, Optional.empty(), Locks.MAX_TIMEOUT), ada,
+                Precondition.NONE);
+        locks.lockForPerson(path("ada/folder/file"), ada, Precondition.NONE);
         List<Resource> listed = new ArrayList<>();
 
-        resources.forEachById(List.of(id(ada, "ada/file")), ada, listed::add);
+        resources.forEachById(List.of(id(ada, "ada/folder/file")), ada, listed::add);
 
-        assertThat(listed.get(0).locks()).isEmpty();
-        assertThat(resources.find(path("ada/file"), ada).orElseThrow().locks()).hasSize(1);
+        assertThat(listed.get(0).locks()).hasSize(1);
+        assertThat(resources.find(path("ada/folder/file"), ada).orElseThrow().locks()).hasSize(2);
     }
 
     @Test
