@@ -173,11 +173,12 @@ final class DriveModule implements AutoCloseable {
                 new ZipDownloads(listing),
                 new Thumbnails(parsers, thumbnails, config.allowsUnconfinedConverters()), texts);
         FileAddresses addresses = new FileAddresses(database);
+        LinkHandler links = new LinkHandler(files, access.links(database), traffic.rateLimit());
         this.handlers = List.of(new FilesHandler(files, new PartRoutes(new SyncUploads(directory, database)),
                 new RestrictRoutes(new RestrictedFolders(directory, database)),
                 new OpeningRoutes(new Locks(directory), addresses, access.authenticator())),
                 new ChangesHandler(new ChangeFeed(database), access.authenticator()),
-                new LinkHandler(files, access.links(database), traffic.rateLimit()));
+                links);
         this.blobs = new Blobs(drives, responder, access.authenticator(), config.protocols().sosStrict());
         this.dtfc = new DtfcModule(context, storage, drives, traffic, access.authenticator(), parsers, isReady);
         this.hifadhi = new HifadhiModule(config.hifadhi(), new HifadhiModule.Parts(drives,
@@ -193,7 +194,8 @@ final class DriveModule implements AutoCloseable {
         this.protocols = List.of(new UploadProtocol(blobs), new DownloadProtocol(blobs), new BlobProtocol(blobs),
                 dtfc.protocol(), access.cloudstrype(database), cloudstrypeFiles, hifadhi.protocol(),
                 s3(database, isReady), new DavProtocol(dav, access.authenticator(), addresses),
-                new SyncModule(context, access, directory, drives, dav, responder, files.thumbnails()).protocol());
+                new SyncModule(context, access, directory, drives, dav, responder, files.thumbnails(), links)
+                        .protocol());
 
         JobLock lock = context.jobLock();
         jobs.add(lock.guard(new CopyReportJob(lock.database(), network.view(), storage.replication().copyReporter())));

@@ -9,6 +9,9 @@ import apidrive.api.sync.files.StreamingRoutes;
 import apidrive.api.sync.files.AppLocks;
 import apidrive.api.dav.DavMethods;
 import apidrive.api.sync.AvatarRoutes;
+import apidrive.api.files.LinkDav;
+import apidrive.api.files.LinkHandler;
+import apidrive.api.sync.FileIds;
 import apidrive.api.sync.ServerRoutes;
 import apidrive.api.sync.SyncProtocol;
 import apidrive.api.sync.UserRoutes;
@@ -18,6 +21,7 @@ import apidrive.api.sync.files.FavouriteProperty;
 import apidrive.api.sync.files.FileProperties;
 import apidrive.api.sync.files.Listings;
 import apidrive.api.sync.files.NotificationRoutes;
+import apidrive.api.sync.files.PhoneProperties;
 import apidrive.api.sync.files.Previews;
 import apidrive.api.sync.files.SearchField;
 import apidrive.api.sync.files.SearchMethod;
@@ -29,6 +33,7 @@ import apidrive.api.sync.files.VersionRoutes;
 import apidrive.api.sync.login.LoginRoutes;
 import apidrive.api.sync.login.WipeRoutes;
 import apidrive.api.sync.sharing.InternalLinkRoutes;
+import apidrive.api.sync.sharing.LinkRoutes;
 import apidrive.api.sync.sharing.RecipientRoutes;
 import apidrive.api.sync.sharing.ShareProperties;
 import apidrive.api.sync.sharing.ShareRoutes;
@@ -53,7 +58,7 @@ import apidrive.http.route.Protocol;
 
 /** The part of a node that serves the sync apps. */
 record SyncModule(NodeContext context, AccessModule access, Directory directory, Drives drives, DavMethods dav,
-        ObjectResponder responder, Thumbnails thumbnails) {
+        ObjectResponder responder, Thumbnails thumbnails, LinkHandler links) {
     Protocol protocol() {
         Database database = context.directoryDatabase();
         Favourites favourites = new Favourites(database);
@@ -61,12 +66,14 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
         Previews previews = new Previews(database, drives, thumbnails, deleted);
         TagRoutes tags = new TagRoutes(database, new Annotations(directory, database));
         URI url = context.config().publicUrl();
+        FileIds ids = new FileIds(() -> context.directory().connection().identity().id());
         AppLocks locks = new AppLocks(new Locks(directory));
         Listings listings = new Listings(List.of(
                 new FavouriteProperty(favourites),
                 previews,
                 locks,
                 tags,
+                new PhoneProperties(ids),
                 new ShareProperties(database, url),
                 new FileProperties(database)));
         return new SyncProtocol(List.of(
@@ -87,8 +94,9 @@ record SyncModule(NodeContext context, AccessModule access, Directory directory,
                         url, context.clock()),
                 new RecipientRoutes(new Recipients(database)),
                 new InternalLinkRoutes(database),
+                new LinkRoutes(links, new LinkDav(links, dav)),
                 new SearchField(database, access.search()),
                 new TreeRoutes(database, dav, listings, drives, responder, new FavouriteMethods(favourites, listings),
-                        new SearchMethod(access.search(), listings), locks)), access.authenticator());
+                        new SearchMethod(access.search(), listings), locks)), access.authenticator(), ids);
     }
 }

@@ -56,12 +56,12 @@ public final class ZipArchive implements AutoCloseable {
         drive.listAll(folder, "", true).forEach(this::add);
     }
 
-    /** Adds some of the folder's files and subfolders, such as {@code a} and {@code b/}. Throws FILE_NOT_FOUND. */
+    /** Adds some files and subfolders by name, such as {@code a}, {@code b/} or {@code b}. Throws FILE_NOT_FOUND. */
     public void add(List<String> selection) {
         reserve(selection.stream().mapToInt(name -> SELECTED_NAME_BYTES + 2 * name.length()).sum());
         Set<String> missing = new HashSet<>(selection);
         drive.listAll(folder, "", false).takeWhile(entry -> !missing.isEmpty()).forEach(entry -> {
-            if (missing.remove(entry.path())) {
+            if (missing.remove(entry.path()) || missing.remove(entry.name())) {
                 add(entry);
                 if (entry.isFolder()) {
                     drive.listAll(folder, entry.path(), true).forEach(this::add);

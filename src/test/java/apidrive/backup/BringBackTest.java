@@ -69,6 +69,7 @@ class BringBackTest {
             ada.client().putObject(put -> put.bucket("work").key("old/dated").contentType("text/x-plan")
                     .metadata(Map.of("mtime", "1000000000.5", "colour", "red")), RequestBody.fromString("dated"));
             ada.client().putObject(put -> put.bucket("work").key("old/marker/"), RequestBody.empty());
+            ada.person().put("/dav/ada/work/old/born", "x", "X-OC-CTime", "1500000000").is(201);
             ada.person().call("MKCOL", "/dav/ada/work/old/empty", null).is(201);
             files.put("parts", putInParts(ada));
             node.directory().execute("UPDATE directory.space SET compresses = true WHERE name = 'ada'");
@@ -83,6 +84,7 @@ class BringBackTest {
             files.forEach((name, bytes) ->
                     assertThat(ada.person().get(FILES + "ada/work/old/" + name).bytes()).as(name).isEqualTo(bytes));
             ada.person().get(FILES + "ada/work/old/empty/").is(200);
+            assertThat(ada.person().call("PROPFIND", "/dav/ada/work/old/born", null).text()).contains(">2017-07-14T");
             assertThat(ada.person().read(FILES + "ada/work/old/dated?info"))
                     .contains("2001-09-09T01:46:40.5", "text/x-plan", "red");
             assertThat(admin.read("audit")).contains("bring-back");

@@ -57,6 +57,11 @@ public final class Checksums {
         return XmlElement.of("oc:checksum").withText(known(version));
     }
 
+    /** Whether all checksums in a text are among those of {@link #property}. */
+    static boolean has(FileVersion version, String checksums) {
+        return Stream.of(UpperCase.of(checksums).split("\\s+")).allMatch(UpperCase.of(known(version))::contains);
+    }
+
     /** Returns the checksums that are known of a version; an empty text if there are none. */
     private static String known(FileVersion version) {
         ObjectDigests digests = version.object().digests();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 import java.util.function.Consumer;
 import apidrive.directory.files.version.FileVersion;
@@ -85,12 +86,15 @@ public final class DavMethods {
         return files.put(request, further, listener);
     }
 
-    /** Answers a PROPPATCH. {@code first} gets the updates of the body, and answers if they name its own property. */
-    public Answer proppatch(DavRequest request, Function<List<PropertyUpdate>, Optional<Answer>> first)
-            throws IOException {
+    /**
+     * Answers a PROPPATCH. {@code first} gets the updates of the body, and answers if they name its own property.
+     * {@code isShown} says by their names which dead properties the caller's listings return; others are refused.
+     */
+    public Answer proppatch(DavRequest request, Predicate<String> isShown,
+            Function<List<PropertyUpdate>, Optional<Answer>> first) throws IOException {
         requireValid(request);
         List<PropertyUpdate> updates = PropertyUpdate.readAll(request.http());
-        return first.apply(updates).orElseGet(() -> proppatch.answer(request, updates));
+        return first.apply(updates).orElseGet(() -> proppatch.answer(request, updates, isShown));
     }
 
     private static void requireValid(DavRequest request) {
@@ -107,7 +111,7 @@ public final class DavMethods {
             case "COPY" -> files.transfer(request, false);
             case "MOVE" -> files.transfer(request, true);
             case "PROPFIND" -> new Propfind(request).answer();
-            case "PROPPATCH" -> proppatch.answer(request, PropertyUpdate.readAll(request.http()));
+            case "PROPPATCH" -> proppatch.answer(request, PropertyUpdate.readAll(request.http()), name -> true);
             case "LOCK" -> locks.lock(request);
             case "UNLOCK" -> locks.unlock(request);
             default -> throw request.notAllowed("WebDAV has no such method");

@@ -53,12 +53,15 @@ record DavTree(DavQueries queries, Caller caller) {
                 : queries.resources().findWithTotal(resource.path(), caller).orElse(resource);
     }
 
-    /** Checks that the parent folder exists. Throws PARENT_NOT_FOUND, and FORBIDDEN for a name in the root. */
+    /**
+     * Checks that the parent folder exists. Throws PARENT_NOT_FOUND, and FORBIDDEN for a name in the root. A link
+     * creates missing folders, because it may not be allowed to see them.
+     */
     void requireParent(FilePath path) {
         if (path.isTop()) {
             throw FORBIDDEN.because("the top level contains only spaces; open one of them first");
         }
-        if (find(path.parent()).isEmpty()) {
+        if (!caller.isLink() && find(path.parent()).isEmpty()) {
             throw PARENT_NOT_FOUND.because("there is no folder '" + path.space() + "/" + path.parent() + "'");
         }
     }

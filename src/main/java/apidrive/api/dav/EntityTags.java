@@ -42,7 +42,7 @@ public final class EntityTags {
     }
 
     /** Returns the strong tag, in its quotes. */
-    static String of(FileVersion version) {
+    public static String of(FileVersion version) {
         String tag = version.object().tag();
         return '"' + tag.substring(0, DIGITS) + tag.substring(2 * Digest.BYTES) + '"';
     }

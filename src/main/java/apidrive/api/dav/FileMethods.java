@@ -20,11 +20,11 @@ import apidrive.directory.base.path.FilePath;
 import apidrive.directory.files.change.Directory;
 import apidrive.directory.files.version.FileStat;
 import apidrive.directory.files.version.FileVersion;
+import apidrive.directory.files.version.MediaTypes;
 import apidrive.directory.files.version.Precondition;
 import apidrive.directory.files.version.WrittenVersion;
 import apidrive.directory.protocols.dav.DavCopyOrMove;
 import apidrive.directory.protocols.dav.Resource;
-import apidrive.drive.upload.MediaTypes;
 import apidrive.drive.upload.StoredUpload;
 import apidrive.drive.upload.Upload;
 import apidrive.http.Answer;
@@ -45,7 +45,7 @@ record FileMethods(Directory directory, ObjectResponder responder) {
         }
         FileVersion file = found.orElseThrow(() -> FILE_NOT_FOUND.because("there is no file '" + path + "'"));
         listener.accept(file);
-        return responder.of(request.drive().open(path, file), EntityTags.of(file), file.object().label(),
+        return responder.of(request.drive().open(path, file), EntityTags.of(file), file.label(),
                 file.storedAt(), Map.of(), request.http());
     }
 
@@ -80,7 +80,9 @@ record FileMethods(Directory directory, ObjectResponder responder) {
         String tag = EntityTags.of(written.version());
         Answer answer = Answer.of(written.isNew() ? 201 : 204).with("ETag", tag).with("OC-ETag", tag)
                 .with("OC-FileId", written.file().entry().orElseThrow());
-        return sent.modifiedAt().isPresent() ? answer.with(StatProperties.MTIME, "accepted") : answer;
+        sent.modifiedAt().ifPresent(any -> answer.with(StatProperties.MTIME, "accepted"));
+        sent.createdAt().ifPresent(any -> answer.with(StatProperties.CTIME, "accepted"));
+        return answer;
     }
 
     /** Stores an empty content for the request's path. */
@@ -142,7 +144,9 @@ record FileMethods(Directory directory, ObjectResponder responder) {
             // Another client has created the destination meanwhile.
             throw e.problem() == FILE_EXISTS && !isOverwrite ? PRECONDITION_FAILED.because(e.detail(), e) : e;
         }
-        return Answer.of(replaced.isPresent() ? 204 : 201);
+        Answer answer = Answer.of(replaced.isPresent() ? 204 : 201);
+        request.tree().findVisible(to).ifPresent(arrived -> answer.with("OC-FileId", arrived.id()));
+        return answer;
     }
 
     /** Returns the exact path of what is to be copied or removed. */
@@ -157,7 +161,7 @@ record FileMethods(Directory directory, ObjectResponder responder) {
         return path;
     }
 
-    /** Most file managers send no media type, so the name decides: the web page needs a type for its previews. */
+    /** Most file managers send no media type, so the name gives the one that S3 returns. */
     static Label label(Label sent, FilePath path) {
         return new Label(MediaTypes.declaredOrOfName(sent.mediaType(), path.name()), Optional.of(path.name()),
                 sent.headers());

@@ -26,6 +26,11 @@ public final class PropertyNames {
         return ofExpanded(Xml.name(element));
     }
 
+    /** Whether a name is in a namespace with one of the {@link #PREFIXES}. */
+    public static boolean isPrefixed(String name) {
+        return !isExpanded(name) && name.contains(":");
+    }
+
     /** Returns the name for an {@linkplain Xml#name expanded name}, under which a dead property is stored. */
     static String ofExpanded(String expanded) {
         String prefix = isExpanded(expanded) ? PREFIXES.get(namespace(expanded)) : null;

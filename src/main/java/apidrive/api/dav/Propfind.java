@@ -71,12 +71,14 @@ final class Propfind {
         live.put("d:displayname", path.isTop() ? path.space() : path.name());
         live.put("d:creationdate", resource.createdAt().truncatedTo(ChronoUnit.SECONDS).toString());
         live.put("d:getlastmodified", HttpDate.of(resource.modifiedAt()));
-        live.put("d:supportedlock", new Verbatim(LockMethods.SUPPORTED));
-        live.put("d:lockdiscovery", new Verbatim(LockMethods.discovery(resource.locks(), request)));
+        if (!request.caller().isLink()) {  // a lock names a person, and perhaps a folder above the shared one
+            live.put("d:supportedlock", new Verbatim(LockMethods.SUPPORTED));
+            live.put("d:lockdiscovery", new Verbatim(LockMethods.discovery(resource.locks(), request)));
+        }
         EntityTags.find(resource).ifPresent(tag -> live.put("d:getetag", tag));
         resource.version().ifPresent(version -> {
             live.put("d:getcontentlength", version.object().size());
-            live.put("d:getcontenttype", version.object().label().mediaType());
+            live.put("d:getcontenttype", version.label().mediaType());
         });
         return live;
     }
@@ -87,8 +89,8 @@ final class Propfind {
             case QUOTA_USED -> quota(resource.path()).map(Resources.Quota::used);
             case QUOTA_AVAILABLE -> quota(resource.path()).map(Resources.Quota::available);
             case Checksums.PROPERTY -> resource.version().map(Checksums::property);
-            default -> resource.version().flatMap(version -> StatProperties.value(name, version)
-                    .or(() -> RetentionProperties.value(name, version.lock())));
+            default -> StatProperties.value(name, resource)
+                    .or(() -> resource.version().flatMap(version -> RetentionProperties.value(name, version.lock())));
         };
     }
 

@@ -1,6 +1,8 @@
 package apidrive.api.dav;
 
 import static apidrive.common.problem.Problem.MALFORMED;
+import static java.time.format.DateTimeFormatter.ISO_OFFSET_DATE_TIME;
+import static java.time.format.DateTimeFormatter.RFC_1123_DATE_TIME;
 
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -9,14 +11,18 @@ import java.util.Optional;
 
 import apidrive.directory.files.version.FileStat;
 import apidrive.directory.files.version.FileVersion;
+import apidrive.directory.protocols.dav.Resource;
 import apidrive.http.HttpDate;
 import jakarta.servlet.http.HttpServletRequest;
 import org.w3c.dom.Element;
 
-/** Converts between a {@link FileStat} and the header and properties that WebDAV clients use for it. */
-final class StatProperties {
+/** Converts between a {@link FileStat} and the headers and properties that WebDAV clients use for it. */
+public final class StatProperties {
     /** The header of the ownCloud and Nextcloud apps, and of rclone: seconds since 1970. */
     static final String MTIME = "X-OC-Mtime";
+    /** The time of creation, in the same form. */
+    static final String CTIME = "X-OC-CTime";
+    private static final String CREATION_TIME = "nc:creation_time";
     private static final String WINDOWS_TIME = "{urn:schemas-microsoft-com:}Win32LastModifiedTime";
     private static final String OWNCLOUD_TIME = "d:lastmodified";
     private static final String EXECUTABLE = "{http://apache.org/dav/props/}executable";  // of mod_dav and davfs2
@@ -24,10 +30,9 @@ final class StatProperties {
     private StatProperties() {
     }
 
-    /** Reads the header of a PUT. Throws MALFORMED. */
+    /** Reads the headers of a PUT. Throws MALFORMED. */
     static FileStat read(HttpServletRequest request) {
-        return new FileStat(Optional.ofNullable(request.getHeader(MTIME)).map(value -> FileStat.parseSeconds(value)
-                .orElseThrow(() -> MALFORMED.because(MTIME + " must be the seconds since 1970"))), Optional.empty());
+        return new FileStat(header(request, MTIME), Optional.empty(), header(request, CTIME));
     }
 
     /** Reads a property of a PROPPATCH; empty if it is no part of the stat. Throws MALFORMED. */
@@ -36,26 +41,35 @@ final class StatProperties {
         return switch (PropertyNames.of(property)) {
             case WINDOWS_TIME, OWNCLOUD_TIME -> Optional.of(new FileStat(Optional.of(time(text)), Optional.empty()));
             case EXECUTABLE -> Optional.of(new FileStat(Optional.empty(), Optional.of(text.equals("T"))));
+            case CREATION_TIME, "d:creationdate" ->
+                    Optional.of(new FileStat(Optional.empty(), Optional.empty(), Optional.of(time(text))));
             default -> Optional.empty();
         };
     }
 
     /** Returns the text of a property that a PROPFIND names; empty if it is no part of the stat. */
-    static Optional<String> value(String name, FileVersion version) {
+    public static Optional<String> value(String name, Resource resource) {
+        Optional<FileVersion> file = resource.version();
         return switch (name) {
-            case WINDOWS_TIME -> Optional.of(HttpDate.of(version.modifiedAt()));
-            case OWNCLOUD_TIME -> Optional.of(Long.toString(version.modifiedAt().getEpochSecond()));
-            case EXECUTABLE -> Optional.of(version.isExecutable() ? "T" : "F");
+            case WINDOWS_TIME -> file.map(version -> HttpDate.of(version.modifiedAt()));
+            case OWNCLOUD_TIME -> file.map(version -> Long.toString(version.modifiedAt().getEpochSecond()));
+            case EXECUTABLE -> file.map(version -> version.isExecutable() ? "T" : "F");
+            case CREATION_TIME -> Optional.of(Long.toString(resource.createdAt().getEpochSecond()));
             default -> Optional.empty();
         };
     }
 
+    private static Optional<Instant> header(HttpServletRequest request, String name) {
+        return Optional.ofNullable(request.getHeader(name)).map(value -> FileStat.parseSeconds(value)
+                .orElseThrow(() -> MALFORMED.because(name + " must be the seconds since 1970")));
+    }
+
     private static Instant time(String text) {
+        DateTimeFormatter form = text.contains(" ") ? RFC_1123_DATE_TIME : ISO_OFFSET_DATE_TIME;
         try {
-            return FileStat.parseSeconds(text)
-                    .orElseGet(() -> Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(text)));
+            return FileStat.parseSeconds(text).orElseGet(() -> Instant.from(form.parse(text)));
         } catch (DateTimeException e) {
-            throw MALFORMED.because("the time of modification must be an HTTP date, or the seconds since 1970", e);
+            throw MALFORMED.because("a time must be a date of HTTP or RFC 3339, or the seconds since 1970", e);
         }
     }
 }

@@ -55,7 +55,7 @@ public final class FileDocuments {
 
     static Document file(String name, FileVersion version) {
         Document file = new Document().with("Name", name).with("Kind", "file").with("Size", version.object().size())
-                .with("MediaType", version.object().label().mediaType()).with("ModifiedAt", version.modifiedAt())
+                .with("MediaType", version.label().mediaType()).with("ModifiedAt", version.modifiedAt())
                 .with("StoredAt", version.storedAt()).with("IsExecutable", version.isExecutable())
                 .with("ETag", tag(version)).with("Version", version.number())
                 .with("Root", version.encrypted().isPresent() ? null : version.object().id());

@@ -128,8 +128,7 @@ public abstract class FileRoutes implements Handler {
         if (request.isSet("download")) {
             fields.put("Content-Disposition", Disposition.of(true, Optional.of(request.path().name())));
         }
-        return parts.responder().of(file.object(), version.object().label(), version.storedAt(), fields,
-                request.http());
+        return parts.responder().of(file.object(), version.label(), version.storedAt(), fields, request.http());
     }
 
     /** Answers 204 if rights, conditions and the quota allow a file of the given size. Writes nothing. */

@@ -4,13 +4,18 @@ import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Disposition;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.path.FilePath;
@@ -37,9 +42,16 @@ import jakarta.servlet.http.HttpServletRequest;
 public final class LinkHandler extends FileRoutes {
     private static final String PATH = "/s";
     private static final String COOKIE = "apidrive_link";
-    /** The name of the person who adds files, percent-encoded. */
-    private static final String SENDER = "Apidrive-Sender";
+    private static final String DOWNLOAD = "download";
+    /** The name of the person who adds files, percent-encoded: our header, and Nextcloud's. */
+    private static final List<String> SENDERS = List.of("Apidrive-Sender", "X-NC-Nickname");
     private static final int MAX_UNLOCK_BYTES = 16_384;
+
+    /** What a request does with a link that it may use. The drive has only the rights of the link. */
+    @FunctionalInterface
+    interface Visit {
+        Answer answer(Links.Open link, Drive drive) throws IOException;
+    }
 
     private final Links links;
     private final UploadRateLimit rateLimit;
@@ -57,28 +69,44 @@ public final class LinkHandler extends FileRoutes {
 
     @Override
     public Answer answer(HttpServletRequest http) throws IOException {
-        FilePath inLink = FileUrl.path(http, PATH);  // the first segment is the secret, so space() returns it
-        Links.Open link = links.open(inLink.space());
+        return answer(http, PATH);
+    }
+
+    /** Answers a request whose path begins with {@code route} in place of {@code /s}. */
+    public Answer answer(HttpServletRequest http, String route) throws IOException {
+        FilePath inLink = FileUrl.path(http, route);  // the first segment is the secret, so space() returns it
         if (http.getMethod().equals("POST")) {
-            return unlock(link, http);
+            return unlock(links.open(inLink.space()), http);
         }
-        requireUnlocked(link, http);
-        AccessCheckFilter.watch(http, link::requireInForce);
-        FilePath shared = link.share().path();
-        if (!shared.isFolder() && !inLink.isTop()) {
-            throw notFound(inLink);
-        }
-        FileRequest sent = new FileRequest(http, shared.resolve(inLink.toString()));
-        Optional<String> sender = Optional.ofNullable(http.getHeader(SENDER)).map(FileUrl::decoded);
-        Drive drive = parts.drives().of(link.caller(parts.authenticator().client(http), sender), http);
-        try {
-            FileRequest request = resolveId(sent, drive);
-            return asPrivate(switch (http.getMethod()) {
+        return visit(inLink, http, (link, drive) -> {
+            FilePath shared = link.share().path();
+            if (isDownloadAddress(inLink, new FileRequest(http, shared), drive)) {
+                return download(new FileRequest(http, shared), link, drive);
+            }
+            if (!shared.isFolder() && !inLink.isTop()) {
+                throw notFound(inLink);
+            }
+            FileRequest request = resolveId(new FileRequest(http, shared.resolve(inLink.toString())), drive);
+            return switch (http.getMethod()) {
                 case "PUT" -> put(request, drive);
                 case "DELETE" -> delete(request, shared, drive);
                 default -> request.has("info") ? request.answer(info(link, request.path(), drive))
                         : get(request, link, drive);
-            }).with("Referrer-Policy", "no-referrer").with("X-Robots-Tag", "noindex");
+            };
+        });
+    }
+
+    /** Opens a link, checks its password, and runs the visit. The space of {@code inLink} is the link's secret. */
+    Answer visit(FilePath inLink, HttpServletRequest http, Visit visit) throws IOException {
+        Links.Open link = links.open(inLink.space());
+        requireUnlocked(link, http);
+        AccessCheckFilter.watch(http, link::requireInForce);
+        Optional<String> sender = SENDERS.stream().map(http::getHeader).filter(Objects::nonNull).findFirst()
+                .map(FileUrl::decoded);
+        Drive drive = parts.drives().of(link.caller(parts.authenticator().client(http), sender), http);
+        try {
+            return asPrivate(visit.answer(link, drive)).with("Referrer-Policy", "no-referrer")
+                    .with("X-Robots-Tag", "noindex");
         } catch (ProblemException e) {
             if (e.problem() != FILE_NOT_FOUND) {
                 throw e;
@@ -86,6 +114,47 @@ public final class LinkHandler extends FileRoutes {
             throw link.share().rights().has(Right.SEE) ? notFound(inLink)
                     : FORBIDDEN.because("you do not have the right 'see' here; this link only lets you add files");
         }
+    }
+
+    /** Whether the path is Nextcloud's {@code /download}. A shared file of that name keeps its address. */
+    private static boolean isDownloadAddress(FilePath inLink, FileRequest shared, Drive drive) {
+        if (!AuthHeaders.isSafe(shared.http()) || shared.has("info") || wantsPreview(shared)) {
+            return false;
+        }
+        if (!shared.path().isFolder()) {
+            return !inLink.isTop() && inLink.first(1).name().equals(DOWNLOAD);  // any name may follow
+        }
+        return inLink.toString().equals(DOWNLOAD) && (shared.has("path") || shared.has("files")
+                || drive.find(shared.path().child(DOWNLOAD)).isEmpty());
+    }
+
+    /** In a shared folder, {@code path} names a folder, and {@code files} one name in it, or a JSON list of names. */
+    private Answer download(FileRequest shared, Links.Open link, Drive drive) {
+        FilePath path = shared.path();
+        if (path.isFolder()) {
+            FilePath folder = path.resolve(shared.text("path").replaceFirst("^/+", "")).asFolder();
+            String files = shared.text("files");
+            List<String> names = files.startsWith("[\"") && files.endsWith("\"]")
+                    ? ZipDownloads.names(("{\"Names\":" + files + "}").getBytes(UTF_8))
+                    : Stream.of(files).filter(name -> !name.isEmpty()).toList();
+            path = names.size() == 1 ? folder.resolve(names.get(0)) : folder;
+            if (path.isFolder() || drive.find(path).isEmpty()) {
+                LinkTransfer transfer = transfer(link, shared.http());
+                return transfer.ofZip(parts.zips().download(new FileRequest(shared.http(), folder), drive,
+                        transfer::countDownload, () -> names));
+            }
+        }
+        return get(new FileRequest(shared.http(), path), link, drive)
+                .with("Content-Disposition", Disposition.of(true, Optional.of(path.name())));
+    }
+
+    LinkTransfer transfer(Links.Open link, HttpServletRequest http) {
+        return new LinkTransfer(links, link, http);
+    }
+
+    /** Counts a new folder against the rate limit of the visitor's address. Throws RATE_LIMITED. */
+    void admitFolder(HttpServletRequest http, Drive drive) {
+        rateLimit.of(http, drive.caller().owner()).admit().run();
     }
 
     /** Exchanges the password for a cookie, because a page cannot add a header to image requests and downloads. */
@@ -138,7 +207,7 @@ public final class LinkHandler extends FileRoutes {
     }
 
     private Answer get(FileRequest request, Links.Open link, Drive drive) {
-        LinkTransfer transfer = new LinkTransfer(links, link, request.http());
+        LinkTransfer transfer = transfer(link, request.http());
         if (request.path().isFolder()) {
             return request.has("zip") ? transfer.ofZip(parts.zips().download(request, drive, transfer::countDownload))
                     : list(request, drive);
@@ -160,7 +229,7 @@ public final class LinkHandler extends FileRoutes {
                 throw MALFORMED.because("this is a folder; add a slash and the name of the file to the link");
             }
             request.allowOnly();
-            rateLimit.of(request.http(), drive.caller().owner()).admit().run();
+            admitFolder(request.http(), drive);
             return request.answer(drive.createFolder(path) ? 201 : 200,
                     new Document().with("Name", path.name()).with("Kind", "folder"));
         }

@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import apidrive.common.gate.RequestClass;
 import apidrive.common.wire.Disposition;
@@ -56,6 +57,12 @@ public final class ZipDownloads {
      * of {@code beforeEnd}, which runs before the list of names that ends a zip file.
      */
     Answer download(FileRequest request, Drive drive, Runnable beforeEnd) {
+        return download(request, drive, beforeEnd,
+                () -> request.has("selection") ? selection(request.text("selection")) : List.of());
+    }
+
+    /** Answers with a zip file of the {@code names} in the folder; without any, of the whole folder. */
+    Answer download(FileRequest request, Drive drive, Runnable beforeEnd, Supplier<List<String>> names) {
         FilePath folder = request.path();
         listing.require(folder, drive.caller(), Right.READ);
         String name = (folder.isTop() ? folder.space() : folder.name()) + ".zip";
@@ -67,10 +74,11 @@ public final class ZipDownloads {
         ZipArchive archive = new ZipArchive(drive, folder, memory);
         RequestScope.onEnd(archive::close);
         drive.admission().moveTo(RequestClass.HEAVY);
-        if (request.has("selection")) {
-            archive.add(selection(request.text("selection")));
-        } else {
+        List<String> selected = names.get();
+        if (selected.isEmpty()) {
             archive.addAll();
+        } else {
+            archive.add(selected);
         }
         drive.admission().moveTo(RequestClass.TRANSFER);
         return answer.body(out ->
@@ -82,7 +90,8 @@ public final class ZipDownloads {
                 .orElseThrow(() -> NOT_FOUND.because("this selection has expired; start the download again"));
     }
 
-    private static List<String> names(byte[] body) {
+    /** Reads a JSON object whose member {@code Names} has the selection. Throws MALFORMED. */
+    static List<String> names(byte[] body) {
         List<?> names = Format.JSON.readDocument(body).get("Names", List.class).orElse(List.of());
         if (names.isEmpty() || !names.stream().allMatch(String.class::isInstance)) {
             throw MALFORMED.because("Names must be a list of one or more strings");

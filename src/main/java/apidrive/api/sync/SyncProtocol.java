@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import apidrive.common.config.ProtocolName;
@@ -18,7 +19,8 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /** Serves the sync apps. Thread-safe. */
 public final class SyncProtocol implements Protocol {
-    private static final Set<String> FOLDERS = Set.of("/ocs", "/remote.php", "/index.php");
+    private static final Set<String> FOLDERS = Set.of("/ocs", "/remote.php", "/index.php", "/public.php");
+    private static final Pattern SHORT_LINK = Pattern.compile("/f/\\d+(oc\\w+)?");
     private static final String BELOW = "/*";
     /**
      * The desktop app refuses a listing unless its type contains "application/xml; charset=utf-8". Tomcat removes the
@@ -28,11 +30,13 @@ public final class SyncProtocol implements Protocol {
 
     private final Map<String, SyncRoutes.Route> routes;
     private final Authenticator authenticator;
+    private final FileIds ids;
 
-    public SyncProtocol(List<SyncRoutes> parts, Authenticator authenticator) {
+    public SyncProtocol(List<SyncRoutes> parts, Authenticator authenticator, FileIds ids) {
         this.routes = parts.stream().flatMap(part -> part.routes().entrySet().stream())
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
         this.authenticator = authenticator;
+        this.ids = ids;
     }
 
     @Override
@@ -45,7 +49,8 @@ public final class SyncProtocol implements Protocol {
     public boolean claims(String method, String path) {
         int end = path.indexOf('/', 1);
         return end < 0 ? path.equals("/status.php") && !method.equals("PUT")
-                : FOLDERS.contains(path.substring(0, end)) || routes.containsKey(path);
+                : FOLDERS.contains(path.substring(0, end)) || routes.containsKey(path)
+                        || (method.equals("GET") || method.equals("HEAD")) && SHORT_LINK.matcher(path).matches();
     }
 
     @Override
@@ -54,6 +59,7 @@ public final class SyncProtocol implements Protocol {
         Answer answer;
         try {
             answer = route(call.path()).answer(call);
+            ids.applyTo(answer, http);
         } catch (IOException | RuntimeException e) {
             answer = Failures.of(e, http);
         }

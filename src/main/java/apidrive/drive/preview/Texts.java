@@ -47,7 +47,7 @@ public final class Texts {
         if (!version.object().label().contentEncoding().isEmpty()) {
             throw new UnreadableFile("This file was stored with a Content-Encoding, which the server does not decode");
         }
-        TextFormat format = TextFormat.of(name, version.object().label().plainType()).orElse(TextFormat.PLAIN);
+        TextFormat format = TextFormat.of(name, version.label().plainType()).orElse(TextFormat.PLAIN);
         FileSource source = file.object().source();
         Optional<String> known = failures.findTextFailure(version, format);
         if (known.isPresent()) {

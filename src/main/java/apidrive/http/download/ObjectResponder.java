@@ -78,7 +78,8 @@ public final class ObjectResponder {
         // Clients would try to decode a multipart body that has a Content-Encoding.
         boolean isWhole = spans.isEmpty() || spans.size() > 1 && encoding.isPresent();
         RequestScope.admission(request).beginTransfer(isWhole || spans.size() > 1 ? size : spans.get(0).length());
-        RangeBody body = new RangeBody(object, isWhole ? List.of(new ByteRanges.Span(0, size - 1)) : spans, request);
+        RangeBody body = new RangeBody(object, label.mediaType(),
+                isWhole ? List.of(new ByteRanges.Span(0, size - 1)) : spans, request);
         if (!isWhole) {
             boolean isOne = spans.size() == 1;
             answer.status(206).with(isOne ? "Content-Range" : "Content-Type",

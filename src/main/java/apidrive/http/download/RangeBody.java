@@ -17,6 +17,7 @@ import jakarta.servlet.http.HttpServletRequest;
  */
 final class RangeBody {
     private final OpenObject object;
+    private final String partType;
     private final List<ByteRanges.Span> spans;
     private final HttpServletRequest request;
     private final String boundary = UUID.randomUUID().toString();
@@ -26,8 +27,9 @@ final class RangeBody {
      * Waits for the first bytes, and throws if they cannot be read.
      * The answer to {@code request} is aborted if later bytes are missing.
      */
-    RangeBody(OpenObject object, List<ByteRanges.Span> spans, HttpServletRequest request) {
+    RangeBody(OpenObject object, String partType, List<ByteRanges.Span> spans, HttpServletRequest request) {
         this.object = object;
+        this.partType = partType;
         this.spans = spans;
         this.request = request;
         this.first = openRange(spans.get(0));
@@ -74,7 +76,7 @@ final class RangeBody {
             return new byte[0];
         }
         String line = span == spans.get(0) ? "" : "\r\n";
-        return bytes(line + "--" + boundary + "\r\nContent-Type: " + object.object().label().mediaType()
+        return bytes(line + "--" + boundary + "\r\nContent-Type: " + partType
                 + "\r\nContent-Range: " + span.of(object.object().size()) + "\r\n\r\n");
     }
 

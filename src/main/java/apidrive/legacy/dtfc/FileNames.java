@@ -6,7 +6,7 @@ import java.util.Optional;
 
 import apidrive.common.text.LowerCase;
 import apidrive.common.tree.Label;
-import apidrive.drive.upload.MediaTypes;
+import apidrive.directory.files.version.MediaTypes;
 
 /** Sanitizes file names as dtfc does, and finds their media types. */
 final class FileNames {

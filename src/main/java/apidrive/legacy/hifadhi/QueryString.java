@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import apidrive.common.config.HifadhiConfig;
 import apidrive.common.tree.Label;
 import apidrive.directory.base.path.FilePath;
+import apidrive.directory.files.version.MediaTypes;
 import apidrive.directory.protocols.legacy.HifadhiSpace;
-import apidrive.drive.upload.MediaTypes;
 
 /** A file id, {@code instance@name}, which Hifadhi calls a "query string". Names that could be paths are refused. */
 record QueryString(String instance, String name) {

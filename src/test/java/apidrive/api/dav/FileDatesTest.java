@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
 import apidrive.app.Shared;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.sync.RequestBody;
 
-/** The date and the executable bit that one protocol sets are the same in the others. */
+/** The date, the executable bit and the type that one protocol sets are the same in the others. */
 class FileDatesTest {
     private static final String DATE = "Apidrive-Modified-At";
     private static final String BIT = "Apidrive-Executable";
@@ -179,6 +180,29 @@ class FileDatesTest {
 
         assertThat(metadata("rclone")).isEqualTo(Map.of("mtime", "10", "mode", "100600"));
         assertThat(metadata("foreign")).isEqualTo(foreign);
+    }
+
+    @Test
+    void the_type_follows_the_name_except_in_s3() {
+        s3.client().putObject(request -> request.bucket("all").key("typed.tmp").contentType("text/x-own; charset=a"),
+                RequestBody.fromString("x"));
+        String name = "typed.tmp";
+
+        for (String next : List.of("jpg image/jpeg", "CSV text/csv;charset=a", "html text/html;charset=a",
+                "svg image/svg+xml", "unknown text/x-own;charset=a")) {
+            String[] extensionAndType = next.split(" ");
+            files.ok("POST", name + "?move=all/typed." + extensionAndType[0]);
+            name = "typed." + extensionAndType[0];
+
+            assertThat(Stream.of(files.get(name).header("Content-Type"), files.get(name + "?info").one("MediaType"),
+                    dav.get(name).header("Content-Type"), DavRequests.property(dav, name, "getcontenttype").get(0))
+                    .map(type -> type.replace(" ", ""))).containsOnly(extensionAndType[1]);
+            assertThat(files.get(name).header("Content-Disposition"))
+                    .startsWith(name.endsWith("jpg") ? "inline" : "attachment");
+        }
+        files.ok("POST", name + "?move=all/typed.png");
+        assertThat(s3.client().headObject(request -> request.bucket("all").key("typed.png")).contentType())
+                .startsWith("text/x-own");
     }
 
     @Test

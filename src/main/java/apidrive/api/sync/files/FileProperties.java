@@ -2,8 +2,8 @@ package apidrive.api.sync.files;
 
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.temporal.ChronoUnit.SECONDS;
 
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -41,15 +41,14 @@ public record FileProperties(Database database) implements PropertySource {
                 always("d:resourcetype", entry -> Multistatus.resourceType(entry.isFolder())),
                 always("d:displayname", TreeEntry::name),
                 always("d:getlastmodified", entry -> HttpDate.of(entry.modifiedAt())),
-                always("d:creationdate", entry -> entry.resource().createdAt().truncatedTo(ChronoUnit.SECONDS)),
+                always("d:creationdate", entry -> entry.resource().createdAt().truncatedTo(SECONDS).toString()),
                 always("d:getetag", entry -> entityTag(entry, request.tree())),
                 ofFile("d:getcontentlength", version -> version.object().size()),
-                ofFile("d:getcontenttype", version -> version.object().label().mediaType()),
+                ofFile("d:getcontenttype", version -> version.label().mediaType()),
                 ofFolder("d:quota-used-bytes",
                         entry -> quota.apply(entry).map(Resources.Quota::used).orElse(entry.resource().size())),
                 ofFolder("d:quota-available-bytes",
                         entry -> quota.apply(entry).map(Resources.Quota::available).orElse(UserRoutes.UNLIMITED)),
-                always("oc:id", entry -> entry.resource().id()),
                 always("oc:fileid", entry -> entry.resource().id()),
                 always("oc:size", entry -> entry.resource().size()),
                 always("oc:permissions", entry -> permissions(entry, request.tree().caller())),

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 import apidrive.api.dav.Multistatus;
+import apidrive.api.dav.PropertyNames;
+import apidrive.api.dav.StatProperties;
 import apidrive.directory.protocols.sync.PersonalTree;
 import apidrive.directory.protocols.sync.TreeEntry;
 import apidrive.http.Answer;
@@ -71,7 +73,13 @@ public record Listings(List<PropertySource> sources) {
      * is intended: apps obey such properties, so one member of a group could send the others' downloads to another
      * server.
      */
-    private static Optional<Multistatus.Verbatim> deadProperty(TreeEntry entry, String name) {
-        return Optional.ofNullable(entry.resource().properties().get(name)).map(Multistatus.Verbatim::new);
+    private static Optional<?> deadProperty(TreeEntry entry, String name) {
+        String xml = entry.resource().properties().get(name);
+        return xml == null ? StatProperties.value(name, entry.resource()) : Optional.of(new Multistatus.Verbatim(xml));
+    }
+
+    /** Whether a listing returns the dead property of this name for a path. The top of the tree has none. */
+    static boolean showsDead(String path, String name) {
+        return !path.isEmpty() && (name.equals(PhoneProperties.LIVE_PHOTO) || !PropertyNames.isPrefixed(name));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import apidrive.api.sync.FileIds;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
 import apidrive.common.sql.Database;
@@ -124,7 +125,7 @@ public record Previews(Database database, Drives drives, Thumbnails thumbnails, 
     }
 
     private static long number(String text) {
-        return Optional.ofNullable(Longs.tryParse(text))
+        return Optional.ofNullable(Longs.tryParse(FileIds.withoutDrive(text)))
                 .orElseThrow(() -> MALFORMED.because("the id and the size of a preview must be numbers"));
     }
 

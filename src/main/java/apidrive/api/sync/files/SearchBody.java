@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import apidrive.api.dav.Multistatus;
 import apidrive.api.dav.PropertyNames;
 import apidrive.api.dav.Xml;
+import apidrive.api.sync.FileIds;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.features.search.Condition;
 import apidrive.directory.features.search.Condition.Comparison;
@@ -35,7 +36,7 @@ final class SearchBody {
     private static final String FOLDER_TYPE = "httpd/unix-directory";
     private static final String OFFSET = "{https://github.com/icewind1991/SearchDAV/ns}firstresult";
     private static final Pattern SCOPE = Pattern.compile("/?files/([^/]+)/?(.*)", Pattern.DOTALL);
-    private static final Pattern CONTAINS = Pattern.compile("%(.+)%", Pattern.DOTALL);
+    private static final Pattern CONTAINS = Pattern.compile("%(.*)%", Pattern.DOTALL);
     private static final Pattern STARTS_WITH = Pattern.compile("([^%]*)%");
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
     private static final Map<String, Comparison> COMPARISONS = Map.of("d:lt", Comparison.LESS, "d:lte",
@@ -127,7 +128,10 @@ final class SearchBody {
         String property = property(operator);
         String literal = Xml.child(operator, "literal").orElseThrow(() -> unknown(operator)).getTextContent();
         return switch (property + " " + name) {
-            case "d:displayname d:like" -> group(CONTAINS, literal).map(Condition::nameMatches);
+            case "d:displayname d:like" -> Optional.of(literal.isEmpty() ? Condition.ANY
+                    : group(CONTAINS, literal).map(Condition::nameMatches)
+                            .orElseGet(() -> Condition.nameIsLike(literal)));
+            case "d:displayname d:eq" -> Optional.of(Condition.nameIs(literal));
             case "d:getcontenttype d:like" -> group(STARTS_WITH, literal).map(Condition::typeStartsWith);
             case "d:getcontenttype d:eq" ->
                     Optional.of(literal.equals(FOLDER_TYPE) ? Condition.IS_FOLDER : Condition.typeIs(literal));
@@ -135,7 +139,7 @@ final class SearchBody {
                     .filter(any -> Set.of("1", "yes", "true").contains(literal));
             default -> Optional.ofNullable(FIELDS.get(property))
                     .filter(field -> field != Field.NAME && COMPARISONS.containsKey(name))
-                    .map(field -> Condition.compare(field, COMPARISONS.get(name), value(literal.strip())));
+                    .map(field -> Condition.compare(field, COMPARISONS.get(name), value(FileIds.withoutDrive(literal.strip()))));
         };
     }
 

@@ -128,7 +128,7 @@ public record TrashRoutes(Database database, Drives drives, DeletedFiles deleted
             case "d:resourcetype" -> Optional.of(Multistatus.resourceType(path.isFolder()));
             case "d:getlastmodified" -> Optional.of(HttpDate.of(item.deletedAt()));
             case "d:getcontentlength" -> file.map(StoredObject::size);
-            case "d:getcontenttype" -> file.map(object -> object.label().mediaType());
+            case "d:getcontenttype" -> deleted.version().map(version -> version.label().mediaType());
             case "oc:id", "oc:fileid" -> Optional.of(deleted.entry());
             case "oc:size" -> Optional.of(deleted.bytes());
             case "nc:has-preview" -> Optional.of(deleted.isWholeItem()

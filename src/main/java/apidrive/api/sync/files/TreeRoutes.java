@@ -75,7 +75,8 @@ public record TreeRoutes(Database database, DavMethods dav, Listings listings, D
             case "DELETE" -> delete(request, path);
             case "MOVE" -> move(request, path);
             case "COPY" -> transfer(request, path);
-            case "PROPPATCH" -> dav.proppatch(davRequest(request, path), all -> favourites.patch(request, path, all));
+            case "PROPPATCH" -> dav.proppatch(davRequest(request, path), name -> Listings.showsDead(path, name),
+                    all -> favourites.patch(request, path, all));
             case "REPORT" -> favourites.report(request, path);
             case "LOCK", "UNLOCK" -> AppLocks.isOfPerson(request)
                     ? locks.answer(request, path, davRequest(request, path)) : change(request, path);
@@ -105,7 +106,7 @@ public record TreeRoutes(Database database, DavMethods dav, Listings listings, D
         file.object().digests().sha1().ifPresent(sha1 -> fields.put(Checksums.HEADER, "SHA1:" + sha1));
         file.object().digests().sha256().ifPresent(sha256 -> fields.put(Checksums.HEADER, "SHA256:" + sha256));
         OpenObject bytes = drives.of(request.tree().caller(), request.http()).open(entry.resource().path(), file);
-        return responder.of(bytes, tag, file.object().label(), entry.modifiedAt(), fields, request.http())
+        return responder.of(bytes, tag, file.label(), entry.modifiedAt(), fields, request.http())
                 .without(Label.CONTENT_ENCODING);
     }
 

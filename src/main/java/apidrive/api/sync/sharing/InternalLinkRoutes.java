@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Map;
 import java.util.Optional;
 
+import apidrive.api.sync.FileIds;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
 import apidrive.common.sql.Database;
@@ -23,7 +24,7 @@ public record InternalLinkRoutes(Database database) implements SyncRoutes {
 
     @Override
     public Map<String, Route> routes() {
-        return Map.of(PATH + "*", this::open);
+        return Map.of(PATH + "*", this::open, "/f/*", this::open);
     }
 
     /** Returns the link to the file or folder with this number. */
@@ -34,10 +35,10 @@ public record InternalLinkRoutes(Database database) implements SyncRoutes {
     /** A browser that comes from another site sends no cookie. The account page sends it back if it has a session. */
     private Answer open(SyncCall call) {
         call.requireMethod("GET", "HEAD");
-        Optional<Long> id = Optional.of(call.path()).filter(path -> path.matches(PATH + "[0-9]{1,18}"))
-                .map(path -> Long.parseLong(path.substring(PATH.length())));
+        Optional<Long> id = Optional.of(FileIds.withoutDrive(call.path().replaceFirst("^(/index\\.php)?/f/", "")))
+                .filter(text -> text.matches("[0-9]{1,18}")).map(Long::valueOf);
         if (id.isPresent() && call.authenticator().find(call.http()).isEmpty()) {
-            return redirect(call, "/account/#back" + call.path());
+            return redirect(call, "/account/#back" + PATH + id.get());
         }
         return id.flatMap(number -> new PersonalTree(database, call.caller()).findById(number))
                 .map(entry -> redirect(call, "/drive/#" + fragment(entry)))

@@ -31,7 +31,8 @@ public final class FileIndexWriter {
     private static final String ROWS = """
             SELECT encode(int4send(place_space) || int8send(place_parent), 'hex'), place_key,
                    encode(int4send(entry.space) || int8send(entry.entry), 'hex'),
-                   COALESCE(mtime, extract(epoch FROM COALESCE(version.stored_at, entry.stored_at)))::text,
+                   concat_ws(' ', COALESCE(mtime, extract(epoch FROM COALESCE(version.stored_at, entry.stored_at))),
+                             btime),
                    size::text, executable::text, media_type, headers::text, metadata::text, content.content::text,
                    encode(root, 'hex'), encode(sha256, 'hex'), encode(aes_key, 'hex'), deflated::text,
                    COALESCE(encode(inline, 'base64'), '-'),

@@ -62,8 +62,9 @@ public final class IndexedEntry {
     }
 
     public FileStat stat() {
-        return new FileStat(FileStat.parseSeconds(get(Field.MODIFIED)),
-                Optional.of(Boolean.valueOf(get(Field.EXECUTABLE))));
+        String[] times = get(Field.MODIFIED).split(" ", 2);
+        return new FileStat(FileStat.parseSeconds(times[0]), Optional.of(Boolean.valueOf(get(Field.EXECUTABLE))),
+                times.length < 2 ? Optional.empty() : FileStat.parseSeconds(times[1]));
     }
 
     public Label label() {

@@ -52,9 +52,9 @@ final class MovedRows {
                         WHERE space = source AND entry = old LIMIT 1) AS found)
             INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, stored_at,
                                            mtime, executable, modified_by, replaced_at, s3_id, s3_tags, s3_checksum,
-                                           first_at, retired_at, sender)
+                                           first_at, retired_at, sender, btime)
             SELECT target, file, version, content, media_type, headers, metadata, stored_at, mtime, executable,
-                   modified_by, replaced_at, s3_id, s3_tags, s3_checksum, first_at, retired_at, sender
+                   modified_by, replaced_at, s3_id, s3_tags, s3_checksum, first_at, retired_at, sender, btime
               FROM versions""";
 
     @FunctionalInterface

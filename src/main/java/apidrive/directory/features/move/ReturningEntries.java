@@ -60,9 +60,9 @@ final class ReturningEntries {
     private static final String UPDATE_LAST_VERSIONS = MovedTree.WITH_MOVED + """
             UPDATE directory.version
                SET (media_type, headers, metadata, stored_at, first_at, mtime, executable, s3_tags, replaced_at,
-                    retired_at) = (
+                    retired_at, btime) = (
                    SELECT media_type, headers, metadata, stored_at, first_at, mtime, executable, s3_tags,
-                          replaced_at, retired_at
+                          replaced_at, retired_at, btime
                      FROM directory.version AS original
                     WHERE space = (SELECT source FROM given)
                       AND entry = version.entry AND original.version = version.version)

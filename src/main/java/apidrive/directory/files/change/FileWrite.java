@@ -115,7 +115,7 @@ public record FileWrite(Change change, VersionDraft draft, Optional<S3Columns> s
         boolean isRetiring = target.state().makesHistory();
         boolean isRewrite = isRetiring && draft.repeats(old);
         FileVersion version = StrangerRule.nextVersion(change, target, draft)
-                .withDefaults(new FileStat(Optional.empty(), old.stat().isExecutable()))
+                .withDefaults(new FileStat(Optional.empty(), old.stat().isExecutable(), old.stat().createdAt()))
                 .version(old.file(), old.number() + (isRewrite ? 0 : 1), change.now());
         VersionRows.NewVersion row = row(target.path(), file, version);
         if (isRewrite) {

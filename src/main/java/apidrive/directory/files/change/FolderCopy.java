@@ -62,7 +62,7 @@ public record FolderCopy(EntryPath source, FilePath to, String after, EntryPath 
                 SELECT * FROM given CROSS JOIN wanted
                  CROSS JOIN LATERAL (SELECT is_explicit FROM directory.entry
                                       WHERE space = given.space AND entry = original LIMIT 1) AS present
-                  LEFT JOIN LATERAL (SELECT content, media_type, headers, metadata, executable,
+                  LEFT JOIN LATERAL (SELECT content, media_type, headers, metadata, executable, btime,
                                             COALESCE(mtime, extract(epoch FROM stored_at)::numeric) AS mtime
                                        FROM directory.version WHERE space = given.space AND entry = original
                                       ORDER BY version DESC LIMIT 1) AS current ON true),
@@ -74,8 +74,9 @@ public record FolderCopy(EntryPath source, FilePath to, String after, EntryPath 
                   FROM copies),
             versions AS (
                 INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata, mtime,
-                                               executable, stored_at, modified_by, owner)
-                SELECT space, number, 1, content, media_type, headers, metadata, mtime, executable, now, account, owner
+                                               btime, executable, stored_at, modified_by, owner)
+                SELECT space, number, 1, content, media_type, headers, metadata, mtime, btime, executable, now,
+                       account, owner
                   FROM copies WHERE content IS NOT NULL),
             properties AS (
                 INSERT INTO directory.dead_properties (space, entry, properties, owner)

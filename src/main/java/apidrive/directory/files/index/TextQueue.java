@@ -116,7 +116,7 @@ public final class TextQueue {
     private static Item item(ResultSet row) throws SQLException {
         Optional<FileVersion> version = row.getObject("file_version") == null ? Optional.empty()
                 : Optional.of(FileRows.version(row, row.getString(3)));
-        Optional<TextFormat> format = version.map(FileVersion::object).filter(file -> file.size() > 0)
+        Optional<TextFormat> format = version.filter(file -> file.object().size() > 0)
                 .flatMap(file -> TextFormat.of(file.label().fileName().orElse(""), file.label().plainType()));
         boolean isIndexed = format.isPresent() && format.get().name().equals(row.getString("indexed_format"))
                 && version.orElseThrow().object().tag().equals(row.getString("indexed_tag"));

@@ -32,9 +32,9 @@ public record Entry(long id, String name, Instant storedAt, Optional<FileVersion
         return version.isEmpty();
     }
 
-    /** The {@linkplain FileVersion#modifiedAt date} of a file, or when a folder was created. */
+    /** The {@linkplain FileVersion#modifiedAt date} of a file, or {@linkplain FolderTotal#dateOf of a folder}. */
     public Instant modifiedAt() {
-        return version.map(FileVersion::modifiedAt).orElse(storedAt);
+        return version.map(FileVersion::modifiedAt).orElse(total.orElse(FolderTotal.EMPTY).dateOf(storedAt));
     }
 
     /** The name, with a slash at its end for a folder. */

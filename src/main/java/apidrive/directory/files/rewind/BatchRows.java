@@ -101,10 +101,10 @@ final class BatchRows {
                                  LIMIT 1) AS current),
             added AS (
                 INSERT INTO directory.version (space, entry, version, content, media_type, headers, metadata,
-                                               stored_at, mtime, executable, modified_by, s3_tags, s3_checksum)
+                                               stored_at, mtime, executable, modified_by, s3_tags, s3_checksum, btime)
                 SELECT given.space, entry, next, content, media_type, headers, metadata, now,
                        COALESCE(mtime, extract(epoch FROM stored_at)::numeric), executable, author,
-                       s3_tags, s3_checksum
+                       s3_tags, s3_checksum, btime
                   FROM chosen, given),
             replaced AS (
                 UPDATE directory.version SET replaced_at = now(), retired_at = CASE WHEN retires THEN given.now END

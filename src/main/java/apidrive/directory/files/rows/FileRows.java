@@ -47,7 +47,7 @@ public final class FileRows {
      */
     public static final String COLUMNS = """
             version.version AS file_version, root, size, sha1, sha256, sha512, media_type, metadata::text,
-            mtime, executable, lock_mode, retain_until, legal_hold,
+            mtime, btime, executable, lock_mode, retain_until, legal_hold,
             version.stored_at AS file_stored_at, content, aes_key, deflated, md5, headers::text, multipart_tag,
             version.space AS file_space, version.entry AS file_entry, inline""";
 
@@ -65,7 +65,7 @@ public final class FileRows {
             SELECT %s FROM directory.version JOIN directory.content USING (space, content)
              WHERE space = ? AND entry = ? AND version = ?""".formatted(COLUMNS);
     private static final String SET_STAT = """
-            UPDATE directory.version SET mtime = ?::numeric, executable = ?
+            UPDATE directory.version SET mtime = ?::numeric, btime = ?::numeric, executable = ?
              WHERE space = ? AND entry = ? AND version = ?""";
     /** The last version of each owner stays, so that the file outlives the removal of another's data. */
     private static final String DELETE_OLD = """
@@ -143,7 +143,8 @@ public final class FileRows {
                 new Label(row.getString("media_type"), Optional.of(name), metadata(row.getString("headers"))));
         Optional<PrivateContent> encrypted = privateContent(row);
         FileStat stat = new FileStat(Optional.ofNullable(row.getBigDecimal("mtime")).map(FileStat::ofSeconds),
-                Optional.of(row.getBoolean("executable")));
+                Optional.of(row.getBoolean("executable")),
+                Optional.ofNullable(row.getBigDecimal("btime")).map(FileStat::ofSeconds));
         return new FileVersion(new EntryId(row.getInt("file_space"), row.getLong("file_entry")),
                 row.getInt("file_version"), row.getObject("content", UUID.class), object, encrypted,
                 metadata(row.getString("metadata")), stat, Instants.instant(row, "file_stored_at"),
@@ -192,7 +193,8 @@ public final class FileRows {
             throws SQLException {
         FileStat stat = given.or(version.stat());
         return !stat.equals(version.stat()) && Sql.run(connection, SET_STAT, stat.seconds().orElse(null),
-                stat.isExecutable().orElseThrow(), space, entry, version.number()) > 0;
+                stat.createdSeconds().orElse(null), stat.isExecutable().orElseThrow(), space, entry,
+                version.number()) > 0;
     }
 
     public static Map<String, String> metadata(String json) {

@@ -18,15 +18,16 @@ import apidrive.directory.files.version.S3Columns;
 public final class VersionRows {
     private static final String GIVEN = """
             unnest(?::bigint[], ?::integer[], ?::uuid[], ?::text[], ?::jsonb[], ?::jsonb[], ?::numeric[], ?::boolean[],
-                   ?::uuid[], ?::text[], ?::uuid[], ?::jsonb[], ?::jsonb[], ?::text[])
+                   ?::uuid[], ?::text[], ?::uuid[], ?::jsonb[], ?::jsonb[], ?::text[], ?::numeric[])
             AS given (entry, version, content, media_type, headers, metadata, mtime, executable, modified_by, owner,
-                      s3_id, s3_tags, s3_checksum, sender),
+                      s3_id, s3_tags, s3_checksum, sender, btime),
             (SELECT ?::integer, ?::timestamptz) AS common (space, now)""";
     private static final String INSERT = """
             INSERT INTO directory.version (entry, version, content, media_type, headers, metadata, mtime, executable,
-                                          modified_by, owner, s3_id, s3_tags, s3_checksum, sender, space, stored_at)
+                                          modified_by, owner, s3_id, s3_tags, s3_checksum, sender, btime, space,
+                                          stored_at)
             SELECT entry, version, content, media_type, headers, metadata, mtime, executable, modified_by, owner,
-                   s3_id, COALESCE(s3_tags, '{}'), s3_checksum, sender, space, now
+                   s3_id, COALESCE(s3_tags, '{}'), s3_checksum, sender, btime, space, now
               FROM %s""".formatted(GIVEN);
     /** The version keeps its S3 id, which also tells whether S3 wrote it first. */
     private static final String REWRITE = """
@@ -35,7 +36,7 @@ public final class VersionRows {
                    SET content = given.content, media_type = given.media_type, headers = given.headers,
                        metadata = given.metadata, mtime = given.mtime, executable = given.executable,
                        s3_tags = COALESCE(given.s3_tags, old.s3_tags), s3_checksum = given.s3_checksum,
-                       stored_at = now, first_at = COALESCE(first_at, stored_at)
+                       btime = given.btime, stored_at = now, first_at = COALESCE(first_at, stored_at)
                   FROM %s
                  WHERE old.entry = ANY (?)
                    AND (old.entry, old.space, old.version) = (given.entry, common.space, given.version))
@@ -118,6 +119,8 @@ public final class VersionRows {
                 Sql.array(connection, "text", rows, row -> row.s3().map(s3 -> FileRows.json(s3.tags())).orElse(null)),
                 Sql.array(connection, "text", rows,
                         row -> FileRows.json(row.s3().map(S3Columns::checksum).orElse(Map.of()))),
-                Sql.array(connection, "text", rows, row -> row.sender().orElse(null)), space, now);
+                Sql.array(connection, "text", rows, row -> row.sender().orElse(null)),
+                Sql.array(connection, "numeric", versions, version -> version.stat().createdSeconds().orElse(null)),
+                space, now);
     }
 }

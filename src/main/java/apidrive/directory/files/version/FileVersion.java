@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 import apidrive.common.sql.PageLimit;
+import apidrive.common.tree.Label;
 import apidrive.common.tree.StoredObject;
 import apidrive.directory.base.path.EntryId;
 import apidrive.object.read.InlineBytes;
@@ -30,13 +31,23 @@ public record FileVersion(EntryId file, int number, UUID content, StoredObject o
         return stat.modifiedAt().orElse(storedAt);
     }
 
+    /**
+     * The label with the {@linkplain MediaTypes#ofFile type of the file's present name}. S3 and the older protocols
+     * promise the declared type, and so use the label of the {@link #object}.
+     */
+    public Label label() {
+        Label declared = object.label();
+        return new Label(MediaTypes.ofFile(declared.fileName().orElse(""), declared.mediaType()), declared.fileName(),
+                declared.headers());
+    }
+
     public boolean isExecutable() {
         return stat.isExecutable().orElse(false);
     }
 
-    /** The stat that gives a copy the same date and executable bit. */
+    /** The stat that gives a copy the same dates and executable bit. */
     public FileStat statOfCopy() {
-        return new FileStat(Optional.of(modifiedAt()), Optional.of(isExecutable()));
+        return new FileStat(Optional.of(modifiedAt()), Optional.of(isExecutable()), stat.createdAt());
     }
 
     /** The {@linkplain PageLimit#bytes(String) bytes} of the name and the media type, which every list shows. */

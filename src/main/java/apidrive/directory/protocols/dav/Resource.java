@@ -17,6 +17,7 @@ import apidrive.directory.files.version.FileVersion;
  *
  * @param id           the number of its entry, which stays the same when it is moved or written
  * @param rights       the caller's rights to it
+ * @param createdAt    when a client says that it has created the file; otherwise when the entry was created
  * @param version      the current version of a file; empty for a folder
  * @param properties   its {@link DeadProperties}
  * @param locks        the locks that cover it
@@ -27,8 +28,12 @@ import apidrive.directory.files.version.FileVersion;
 public record Resource(FilePath path, long id, Rights rights, Instant createdAt, Optional<FileVersion> version,
         Map<String, String> properties, List<Lock> locks, Optional<FolderTotal> total, boolean isCurrent,
         boolean isBesideFile) {
+    public Resource {
+        createdAt = version.flatMap(file -> file.stat().createdAt()).orElse(createdAt);
+    }
+
     public Instant modifiedAt() {
-        return version.map(FileVersion::modifiedAt).orElse(createdAt);
+        return version.map(FileVersion::modifiedAt).orElse(total.orElse(FolderTotal.EMPTY).dateOf(createdAt));
     }
 
     /** The bytes of a file, or of all files in a folder; 0 for a folder without a total. */

@@ -19,6 +19,7 @@ import apidrive.directory.features.mount.MountTarget;
 import apidrive.directory.features.mount.Mounts;
 import apidrive.directory.files.log.FolderTotal;
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Comparators;
 import com.google.common.hash.Hashing;
 
 /**
@@ -98,8 +99,8 @@ final class MountedFolders {
             long tag = Hashing.sha256().newHasher().putLong(mount.id()).putLong(inside.tag()).putBoolean(isListed)
                     .putInt(target.kind().ordinal()).putString(mount.folder() + mount.name(), UTF_8).hash().asLong();
             for (int depth = 0; depth <= mount.folder().keys().size(); depth++) {
-                added.merge(mount.folder().first(depth), new FolderTotal(inside.bytes(), inside.files(), tag),
-                        MountedFolders::sum);
+                added.merge(mount.folder().first(depth),
+                        new FolderTotal(inside.bytes(), inside.files(), tag, inside.changedAt()), MountedFolders::sum);
             }
             byFolder.computeIfAbsent(mount.folder(), folder -> new LinkedHashMap<>()).put(mount.name(), mount);
             all.add(mount);
@@ -108,6 +109,7 @@ final class MountedFolders {
     }
 
     private static FolderTotal sum(FolderTotal one, FolderTotal other) {
-        return new FolderTotal(one.bytes() + other.bytes(), one.files() + other.files(), one.tag() + other.tag());
+        return new FolderTotal(one.bytes() + other.bytes(), one.files() + other.files(), one.tag() + other.tag(),
+                Comparators.max(one.changedAt(), other.changedAt()));
     }
 }

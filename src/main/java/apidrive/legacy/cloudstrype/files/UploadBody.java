@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.text.LowerCase;
 import apidrive.common.tree.Label;
-import apidrive.drive.upload.MediaTypes;
+import apidrive.directory.files.version.MediaTypes;
 import apidrive.http.UploadRequest;
 import apidrive.http.form.FilePart;
 import apidrive.http.form.Form;

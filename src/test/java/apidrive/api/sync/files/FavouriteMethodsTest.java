@@ -62,7 +62,7 @@ class FavouriteMethodsTest extends TwoPeople {
                     SELECT space, entry, number || '/', now() FROM directory.entry, generate_series(1, %d) AS number
                      WHERE entry = %s RETURNING entry)
                 INSERT INTO directory.favourite SELECT account, entry FROM made, directory.account WHERE name = '%s'"""
-                .formatted(Favourites.MAX_COUNT, ada.property("many/", "oc:id"), ada.name()));
+                .formatted(Favourites.MAX_COUNT, ada.property("many/", "oc:fileid"), ada.name()));
 
         patch(ada, "last", "set", FAVOURITE).is(507);
         ada.files().delete("many/7/").is(204);

@@ -70,7 +70,7 @@ class IosAppTest {
         Reply put = app.put(photo(1), PHOTO, "Content-Type", "application/octet-stream", "X-NC-WebDAV-Auto-Mkcol", "1",
                 "Overwrite", "true", "X-OC-MTime", "1700000001.75", "X-OC-CTime", "1700000001.75").is(201);
         assertThat(List.of(put.header("OC-ETag"), put.header("Date"))).noneMatch(String::isEmpty);
-        return put.header("OC-FileId");
+        return Long.toString(Long.parseLong(put.header("OC-FileId").split("oc", 2)[0]));
     }
 
     private void uploadInChunks() {

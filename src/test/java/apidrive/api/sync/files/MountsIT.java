@@ -1,11 +1,13 @@
 package apidrive.api.sync.files;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncedComputer;
 import apidrive.testing.TestAccounts;
@@ -51,6 +53,32 @@ class MountsIT extends TwoPeople {
         assertThat(top.resolve("Office/Project/inner/other")).hasContent("edited by Ada");
         assertThat(Files.getAttribute(top.resolve("Office/Our rules/inner/rule"), "unix:ino")).isEqualTo(before);
         assertThat(bob.browser().get(TestFiles.FILES + bob.name() + "/Office/").ok().documents("Entries")).isEmpty();
+    }
+
+    /** The journal has plain numbers, as that of 1.0.0-rc.1. With other ids, the edit would go to the old path. */
+    @Test
+    void pending_changes_on_both_sides_meet_by_the_ids_of_the_journal() throws Exception {
+        List.of("Old/edited", "Old/same", "moved", "removed here", "removed there").forEach(path -> write(bob, path));
+        laptop.sync();
+        Object same = Files.getAttribute(top.resolve("Old/same"), "unix:ino");
+        try (Stream<Path> journals = Files.list(top).filter(file -> file.toString().endsWith(".db"))) {
+            assertThat(Files.readString(journals.findAny().orElseThrow(), ISO_8859_1)).contains("removed there")
+                    .doesNotContain(bob.property("moved", "oc:id"));
+        }
+        Files.writeString(top.resolve("Old/edited"), "not sent yet");
+        Files.move(top.resolve("moved"), top.resolve("Old/moved"));
+        Files.delete(top.resolve("removed here"));
+        bob.move("Old", "New");
+        bob.files().delete("removed%20there").is(204);
+
+        laptop.sync();
+        laptop.sync();
+
+        assertThat(bob.list("", "oc:id")).containsOnlyKeys("New/", "Project/", "Rules/", teamFolder);
+        assertThat(bob.list("New/", "oc:id")).containsOnlyKeys("edited", "same", "moved");
+        assertThat(bob.files().read("New/edited")).isEqualTo("not sent yet");
+        assertThat(Files.getAttribute(top.resolve("New/same"), "unix:ino")).isEqualTo(same);
+        assertThat(top.resolve("removed there")).doesNotExist();
     }
 
     @Test

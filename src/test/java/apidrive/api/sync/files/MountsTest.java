@@ -28,7 +28,7 @@ class MountsTest extends TwoPeople {
     @BeforeEach
     void shareProject() {
         write(ada, "Project/plan");
-        project = ada.property("Project/", "oc:id");
+        project = ada.property("Project/", "oc:fileid");
         shareForEditing("Project/");
         write(bob, "Work/Clients/own");
     }
@@ -75,7 +75,7 @@ class MountsTest extends TwoPeople {
 
         assertThat(bob.files().write("Work/Clients/Ada/plan", "edited")).isEqualTo(204);
         assertThat(ada.files().read("Project/plan")).isEqualTo("edited");
-        assertThat(bob.property("Work/Clients/Ada/", "oc:id")).isEqualTo(project);
+        assertThat(bob.property("Work/Clients/Ada/", "oc:fileid")).isEqualTo(project);
         assertThat(paths(bob, bob.propfind(bob.base(), "infinity", TAG))).containsOnly("", teamFolder, "Work/",
                 "Work/Clients/", "Work/Clients/own", "Work/Clients/Ada/", "Work/Clients/Ada/plan");
     }
@@ -179,7 +179,7 @@ class MountsTest extends TwoPeople {
     @Test
     void the_name_stays_taken_after_the_access_has_ended_until_it_is_freed() {
         assertThat(names("")).contains(teamFolder);
-        String group = bob.property(teamFolder, "oc:id");
+        String group = bob.property(teamFolder, "oc:fileid");
 
         removeBobFromGroup();
 
@@ -212,7 +212,7 @@ class MountsTest extends TwoPeople {
     void a_folder_that_a_rewind_brings_back_displaces_the_mount() {
         node.directory().execute("""
                 UPDATE directory.mount SET name = 'Work'
-                 WHERE target = %s""".formatted(bob.property("Project/", "oc:id")));
+                 WHERE target = %s""".formatted(bob.property("Project/", "oc:fileid")));
 
         assertThat(names("Work/")).containsOnly("Clients/");
         assertThat(names("")).containsOnly("Work/", "Work (2)/", teamFolder);

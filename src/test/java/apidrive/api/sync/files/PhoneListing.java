@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -21,7 +22,7 @@ import org.xml.sax.SAXException;
 final class PhoneListing {
     /** Android throws if one of these is present, but no number. */
     private static final List<String> NUMBERS = List.of("d:getcontentlength", "d:quota-used-bytes",
-            "d:quota-available-bytes", "oc:id", "oc:fileid", "oc:size", "oc:favorite", "oc:comments-unread",
+            "d:quota-available-bytes", "oc:fileid", "oc:size", "oc:favorite", "oc:comments-unread",
             "nc:creation_time", "nc:upload_time", "nc:trashbin-deletion-time");
     /** Android throws if one of these is present, but empty. */
     private static final List<String> TEXTS = List.of("d:getetag", "d:getlastmodified", "oc:owner-id",
@@ -58,6 +59,8 @@ final class PhoneListing {
         }
         assertThat(found.get("d:href")).as("iOS puts the host before it").startsWith("/remote.php/dav/");
         NUMBERS.forEach(name -> assertThat(found.getOrDefault(name, "0")).as(name).matches("-?\\d+"));
+        Optional.ofNullable(found.get("oc:id")).ifPresent(id ->
+                assertThat(id).matches(found.get("d:href").contains("/trashbin/") ? "\\d+" : "\\d{8,}oc\\w+"));
         TEXTS.forEach(name -> assertThat(found.getOrDefault(name, "none")).as(name).isNotEmpty());
         return found;
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
@@ -73,6 +74,39 @@ class SearchMethodTest extends TwoPeople {
     }
 
     @Test
+    void finds_names_by_their_start_their_end_and_exactly() {
+        Stream.of("Report.pdf", "reports/old report.PDF", "100%", "a\\").forEach(path -> write(ada, path));
+        BiFunction<String, String, List<String>> names =
+                (operator, text) -> find(ada, "", test(operator, "d:displayname", text), "");
+
+        assertThat(names.apply("like", "rép%")).containsOnly("Report.pdf", "reports/");
+        assertThat(names.apply("like", "%.pdf")).containsOnly("Report.pdf", "reports/old report.PDF");
+        assertThat(names.apply("like", "o%r_port.pdf")).containsOnly("reports/old report.PDF");
+        assertThat(names.apply("like", "100\\%")).containsOnly("100%");
+        assertThat(names.apply("like", "a\\")).containsOnly("a\\");
+        assertThat(names.apply("eq", "Report.pdf")).containsOnly("Report.pdf");
+        assertThat(names.apply("eq", "reports")).containsOnly("reports/");
+        assertThat(names.apply("eq", "Rep%")).isEmpty();
+        for (String all : List.of("", "%", "%%")) {
+            assertThat(names.apply("like", all)).contains("Report.pdf", "reports/", "100%");
+        }
+        assertThat(ada.client().get("/ocs/v2.php/search/providers/files/search?format=json&term=")
+                .all("ocs.data.entries.title")).contains("100%");
+    }
+
+    @Test
+    void the_gallery_follows_the_names_of_files() {
+        ada.files().put("sent.JPG", "x", "Content-Type", "text/plain").is(201);
+        ada.files().put("unnamed", "x", "Content-Type", "image/png").is(201);
+        Stream.of("photo.tmp", "was.png", "folder.jpg/a").forEach(path -> write(ada, path));
+        ada.move("photo.tmp", "photo.jpg");
+        ada.move("was.png", "was.txt");
+
+        assertThat(find(ada, "", MEDIA, "")).containsOnly("sent.JPG", "unnamed", "photo.jpg");
+        assertThat(find(ada, "", test("eq", "d:getcontenttype", "text/plain"), "")).containsOnly("was.txt");
+    }
+
+    @Test
     void the_search_field_gets_pages_of_names() {
         write(ada, "a/plan 1.jpg", new byte[1], 2);
         write(ada, teamFolder + "Plan 2", new byte[1], 1);
@@ -81,14 +115,14 @@ class SearchMethodTest extends TwoPeople {
         assertThat(ada.client().get("/ocs/v2.php/search/providers?format=json").one("ocs.data.id")).isEqualTo("files");
         Reply first = ada.client().get(search);
         assertThat(first.one("ocs.data.entries.attributes.path")).isEqualTo("/a/plan 1.jpg");
-        assertThat(first.one("ocs.data.entries.thumbnailUrl")).endsWith(ada.property("a/plan 1.jpg", "oc:id"));
+        assertThat(first.one("ocs.data.entries.thumbnailUrl")).endsWith(ada.property("a/plan 1.jpg", "oc:fileid"));
         assertThat(ada.client().get(search + "&cursor=" + first.one("ocs.data.cursor")).one("ocs.data.entries.title"))
                 .isEqualTo("Plan 2");
     }
 
     @Test
     void what_the_server_cannot_answer_in_full_is_an_error() {
-        for (String unknown : List.of("<d:contains>a</d:contains>", "<d:and/>", "", test("like", "d:displayname", "a"),
+        for (String unknown : List.of("<d:contains>a</d:contains>", "<d:and/>", "",
                 test("eq", "nc:system-tags", "1"), test("gt", "d:displayname", "1"), test("eq", "oc:favorite", "no"),
                 test("gt", "d:getlastmodified", "yesterday"), "<d:or>" + MEDIA + "<d:is-defined/></d:or>")) {
             search(ada, "", unknown, "").is(400);
@@ -103,13 +137,14 @@ class SearchMethodTest extends TwoPeople {
                 INSERT INTO directory.entry (space, parent, key, stored_at)
                 SELECT space, entry, number || '/', now() FROM directory.entry, generate_series(1, %d) AS number
                  WHERE entry = %s;
-                RESET session_replication_role""".formatted(TreeQuery.MAX_RESULTS, ada.property("many/", "oc:id")));
+                RESET session_replication_role"""
+                .formatted(TreeQuery.MAX_RESULTS, ada.property("many/", "oc:fileid")));
         search(ada, "", "<d:is-collection/>", "").is(413);
         assertThat(find(ada, "", "<d:is-collection/>", limit(40, 0))).hasSize(40);
         node.directory().execute("""
                 SET session_replication_role = replica;
                 DELETE FROM directory.entry WHERE parent = %s;
-                RESET session_replication_role""".formatted(ada.property("many/", "oc:id")));
+                RESET session_replication_role""".formatted(ada.property("many/", "oc:fileid")));
     }
 
     private static String test(String operator, String property, String literal) {

@@ -41,10 +41,11 @@ abstract class TwoPeople {
         Stream.of(ada, bob).forEach(one -> admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + one.name()));
     }
 
-    /** Writes a file and the folders above it, and returns its id. */
+    /** Writes a file and the folders above it, and returns its number. */
     static String write(SyncApp app, String path, byte[] bytes, long modified) {
-        return app.files().put(encoded(path), bytes, "X-NC-WebDAV-Auto-Mkcol", "1", "X-OC-Mtime", "" + modified)
+        String id = app.files().put(encoded(path), bytes, "X-NC-WebDAV-Auto-Mkcol", "1", "X-OC-Mtime", "" + modified)
                 .is(201).header("OC-FileId");
+        return Long.toString(Long.parseLong(id.split("oc", 2)[0]));
     }
 
     static String write(SyncApp app, String path) {

@@ -1,4 +1,4 @@
-package apidrive.drive.upload;
+package apidrive.directory.files.version;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
