@@ -15,10 +15,10 @@ import { mountHash, mountIcon, mountNote } from './mounts.js';
 import { lockTerms } from './object-lock.js';
 import { passage } from './search/passage.js';
 import { order } from './sorting.js';
+import { showThumbnail } from './thumbnails.js';
 
 const LIST_THUMBNAIL = 96; // px
 const GRID_THUMBNAIL = 320; // px
-const RETRY_DELAYS = [2_000, 10_000]; // ms; a busy server refuses thumbnails, and an img element does not learn why
 const touchScreen = matchMedia('(pointer: coarse)'); // a long press opens the menu there, and does not drag
 
 const cell = (column, ...content) => el('div', { role: 'cell', 'data-column': column }, ...content);
@@ -94,7 +94,7 @@ function nameCell(item, href, isGrid = false) {
   const tile = tileOf(item);
   const thumbnail = href && !isFolder(item) && thumbnailUrl(item, isGrid ? GRID_THUMBNAIL : LIST_THUMBNAIL);
   if (thumbnail) {
-    showThumbnail(tile, thumbnail, RETRY_DELAYS);
+    showThumbnail(tile, item, thumbnail);
   }
   return el('div', { role: 'rowheader', 'data-column': 'name' }, tile,
     el(href ? 'a' : 'span', {
@@ -105,21 +105,6 @@ function nameCell(item, href, isGrid = false) {
       'aria-description': isFolder(item) && 'folder',
     }, item.Name), item.Passage && passage(item.Passage), isFavourite(item) && mark('star', 'Favourite'),
     lockTerms(item) && mark('lock', `Locked ${lockTerms(item)}`));
-}
-
-/**
- * @param {HTMLElement} tile
- * @param {string} src
- * @param {number[]} delays
- */
-function showThumbnail(tile, src, [delay, ...laterDelays]) {
-  const error = ({ target }) => {
-    target.remove();
-    if (delay) {
-      setTimeout(() => tile.isConnected && showThumbnail(tile, src, laterDelays), delay);
-    }
-  };
-  tile.append(el('img', { loading: 'lazy', src, alt: '', error, load: ({ target }) => tile.replaceChildren(target) }));
 }
 
 const mark = (picture, label) =>

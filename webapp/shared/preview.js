@@ -26,9 +26,13 @@ let current = new AbortController(); // a page shows one preview at a time
 export async function preview(file) {
   current.abort();
   current = new AbortController();
-  const content = await contentOf(file, current.signal)
+  const content = contentOf(file, current.signal)
     .catch((failure) => placeholder(failure instanceof NoPreview ? failure.message : CANNOT_SHOW));
-  const box = el('div', { class: 'file-preview' }, content);
+  const box = el('div', { class: 'file-preview' }, progress());
+  const shown = content.then((elements) => box.replaceChildren(...[elements].flat().filter(Boolean)));
+  if (kindOf(file) !== 'office') { // the server may need seconds to convert it
+    await shown;
+  }
   box.addEventListener('error', () => box.replaceChildren(placeholder(CANNOT_SHOW)), { capture: true });
   return box;
 }
@@ -39,5 +43,9 @@ async function contentOf(file, signal) {
   }
   return PREVIEWS[kindOf(file)]?.(file, signal) ?? placeholder('No preview for this type of file.');
 }
+
+const progress = () =>
+  el('p', { class: 'no-preview', role: 'status' }, 'Preparing the preview …',
+    el('progress', { 'aria-label': 'Preparing the preview' }));
 
 const placeholder = (reason) => el('p', { class: 'no-preview' }, icon('file'), reason);

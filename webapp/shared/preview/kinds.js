@@ -14,8 +14,9 @@ const KINDS = [
   ['table', /^text\/(csv|tab-separated-values)\b/i, 'csv tsv'],
   [
     'office',
-    /^application\/vnd\.(openxmlformats-officedocument|oasis\.opendocument)\./i,
-    'docx docm xlsx xlsm pptx pptm odt ods odp',
+    /^(application\/vnd\.(openxmlformats-officedocument|oasis\.opendocument)\.|(application|text)\/rtf\b)/i,
+    'doc docx docm dotx dotm xls xlsx xlsm xlsb xltx xltm ppt pptx pptm pps ppsx ppsm potx potm '
+    + 'odt ods odp odg ott ots otp otg rtf',
   ],
   ['text', TEXT_TYPE, 'txt log json xml yml yaml toml ini conf properties sql sh py java js css go rs c h'],
 ];

@@ -1,4 +1,4 @@
-// Loads what a preview shows: the file itself, or a thumbnail or text that the server makes of it.
+// Loads what a preview shows: the file itself, or a thumbnail, text or PDF that the server makes of it.
 
 import { sentence } from '../format.js';
 import { csrfHeader, httpError } from '../http.js';

@@ -8,7 +8,7 @@ const MAX_BYTES = 500_000;
 const MAX_ROWS = 1_000;
 const MAX_COLUMNS = 200;
 const MAX_CELLS = 20_000; // the layout of more takes seconds on a phone
-const NUMBER = /^[-+]?\d[\d.,]*$/;
+const NUMBER = /^[-+(]?(\p{Sc} ?|[A-Z]{3} )?-?\d[\d.,]*(E[-+]\d+)?\s?(%|\p{Sc}|[A-Z]{3})?\)?$/u; // also 5%, (2.50 €)
 
 export async function table(file, signal) {
   const [{ text, isCut }, papa] = await Promise.all([readStart(file, MAX_BYTES, signal), loadLibrary()]);

@@ -53,8 +53,11 @@ function confinement({ IsConfined, Reason }) {
       el('a', { href: '../docs/operate/security.html#confine-the-parser' }, 'What to do'));
 }
 
-function converter({ Program, DebianPackage, Files, IsInstalled }, { IsConfined, AllowsUnconfinedConverters }) {
-  if (IsInstalled && !IsConfined && !AllowsUnconfinedConverters) {
+function converter(
+  { Program, DebianPackage, Files, NeedsSandbox, IsInstalled },
+  { IsConfined, AllowsUnconfinedConverters },
+) {
+  if (IsInstalled && !IsConfined && (NeedsSandbox || !AllowsUnconfinedConverters)) {
     return [Program, `off: ${Files} get no thumbnails until the parser is confined`];
   }
   return [

@@ -96,6 +96,7 @@ import apidrive.directory.protocols.s3.VersionLocks;
 import apidrive.directory.protocols.sync.SyncUploads;
 import apidrive.drive.Services;
 import apidrive.drive.TextIndexJob;
+import apidrive.drive.preview.OfficePdfs;
 import apidrive.drive.preview.Texts;
 import apidrive.drive.preview.Thumbnails;
 import apidrive.drive.webhook.Receivers;
@@ -169,9 +170,10 @@ final class DriveModule implements AutoCloseable {
         Shares shares = access.shares(directory, database);
         ThumbnailStore thumbnails = thumbnailStore(database, disk);
         Texts texts = new Texts(parsers, thumbnails);
+        OfficePdfs pdfs = new OfficePdfs(parsers, thumbnails);
         FileRoutes.Parts files = new FileRoutes.Parts(drives, listing, responder, access.authenticator(),
                 new ZipDownloads(listing),
-                new Thumbnails(parsers, thumbnails, config.allowsUnconfinedConverters()), texts);
+                new Thumbnails(parsers, thumbnails, pdfs, config.allowsUnconfinedConverters()), texts, pdfs);
         FileAddresses addresses = new FileAddresses(database);
         LinkHandler links = new LinkHandler(files, access.links(database), traffic.rateLimit());
         this.handlers = List.of(new FilesHandler(files, new PartRoutes(new SyncUploads(directory, database)),

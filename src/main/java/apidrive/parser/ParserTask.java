@@ -8,7 +8,7 @@ import java.nio.channels.SeekableByteChannel;
  * constructor without parameters. It can use only the libraries that {@link ParserCommand} lists.
  */
 public interface ParserTask {
-    int MAX_RESULT_BYTES = 4 << 20;
+    int MAX_RESULT_BYTES = 8 << 20;
 
     /**
      * Returns the result, of at most {@link #MAX_RESULT_BYTES}. Throws {@link UnreadableFile} to give a reason why

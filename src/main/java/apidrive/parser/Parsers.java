@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 import apidrive.common.batch.Bulkhead;
+import org.apache.commons.io.function.IOSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,11 +64,29 @@ public final class Parsers implements AutoCloseable {
         return run(jobs, task, argument, file);
     }
 
+    /**
+     * Runs a task like {@link #run}, but in a new process that sees no other file, and ends with all that the task has
+     * left behind. It waits in no queue, so the caller must limit such calls.
+     */
+    public byte[] runAlone(Class<? extends ParserTask> task, String argument, FileSource file) throws UnreadableFile {
+        return resultOf(task, () -> {
+            try (ParserProcess process = start(task)) {
+                return process.run(task, argument, file);
+            }
+        });
+    }
+
     private byte[] run(Bulkhead processes, Class<? extends ParserTask> task, String argument, FileSource file)
             throws UnreadableFile {
         Bulkhead.Permit permit = processes.acquire();
         try (permit) {
-            return runInAnyProcess(task, argument, file);
+            return resultOf(task, () -> runInAnyProcess(task, argument, file));
+        }
+    }
+
+    private static byte[] resultOf(Class<? extends ParserTask> task, IOSupplier<byte[]> run) throws UnreadableFile {
+        try {
+            return run.get();
         } catch (UnreadableFile e) {
             throw e;
         } catch (ParserProcess.Crash e) {

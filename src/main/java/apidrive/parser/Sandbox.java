@@ -30,10 +30,12 @@ public final class Sandbox {
     private static final List<Path> SYSTEM = Stream.of("/bin", "/lib", "/lib64", "/usr/bin", "/usr/lib", "/usr/lib64",
             "/usr/local/bin", "/usr/local/lib", "/etc/alternatives", "/etc/ld.so.cache",
             "/etc/crypto-policies", "/usr/share/crypto-policies", "/etc/fonts", "/var/cache/fontconfig",
-            "/usr/share/fontconfig", "/usr/share/fonts", "/usr/local/share/fonts").map(Path::of).toList();
+            "/usr/share/fontconfig", "/usr/share/fonts", "/usr/local/share/fonts",
+            "/etc/libreoffice", "/usr/share/libreoffice", "/usr/share/liblangtag").map(Path::of).toList();
     /** Even without capabilities, root could change the kernel's settings in a writable /proc. */
     private static final List<String> OPTIONS = List.of("--unshare-all", "--cap-drop", "ALL", "--new-session",
             "--die-with-parent", "--proc", "/proc", "--remount-ro", "/proc", "--dev", "/dev",
+            "--dir", "/tmp",  // LibreOffice does not start without it
             "--tmpfs", SCRATCH.toString(), "--chdir", SCRATCH.toString());
     private static final Supplier<Optional<String>> FAILURE = Suppliers.memoize(Sandbox::tryJava);
 

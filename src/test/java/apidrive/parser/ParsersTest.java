@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unconfined processes, whose ids and folders a test can see. {@link SandboxIT} has the confined ones. */
 class ParsersTest {
-    private static final FileSource ONE_BYTE = FileSources.of(new byte[1]);
+    private static final FileSource ONE_BYTE = FileSource.of(new byte[1]);
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final Duration SHORT = Duration.ofSeconds(2);  // far more processor time than a start takes
     private static final long READ_BYTES = 4 << 20;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Needs Debian's package bubblewrap. */
 class SandboxIT {
-    private static final FileSource ONE_BYTE = FileSources.of(new byte[1]);
+    private static final FileSource ONE_BYTE = FileSource.of(new byte[1]);
     private static final Duration LONG = Duration.ofMinutes(5);
 
     private Parsers parsers = new Parsers();

@@ -24,11 +24,13 @@ import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.files.version.WrittenVersion;
 import apidrive.drive.Drive;
 import apidrive.drive.OpenFile;
+import apidrive.drive.preview.OfficePdfs;
 import apidrive.drive.preview.Texts;
 import apidrive.drive.preview.Thumbnail;
 import apidrive.drive.preview.Thumbnails;
 import apidrive.drive.upload.Upload;
 import apidrive.http.Answer;
+import apidrive.http.Conditions;
 import apidrive.http.Drives;
 import apidrive.http.LazyBody;
 import apidrive.http.MetadataHeaders;
@@ -40,6 +42,7 @@ import apidrive.http.route.Handler;
 import apidrive.object.ContentKey;
 import apidrive.object.write.UploadPreconditions;
 import apidrive.parser.UnreadableFile;
+import apidrive.parser.picture.OfficePdfTask.Pages;
 import apidrive.parser.text.ExtractedText;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -50,7 +53,7 @@ public abstract class FileRoutes implements Handler {
 
     /** The objects that the handlers call. */
     public record Parts(Drives drives, Listing listing, ObjectResponder responder, Authenticator authenticator,
-            ZipDownloads zips, Thumbnails thumbnails, Texts texts) {
+            ZipDownloads zips, Thumbnails thumbnails, Texts texts, OfficePdfs pdfs) {
     }
 
     final Parts parts;
@@ -93,12 +96,24 @@ public abstract class FileRoutes implements Handler {
     }
 
     static boolean wantsPreview(FileRequest request) {
-        return request.has("thumbnail") || request.has("text");
+        return request.has("thumbnail") || request.has("text") || request.has("pdf");
     }
 
-    /** Answers with the thumbnail or the text of a file. */
+    /** Answers with the thumbnail, the text or the PDF of a file. */
     final Answer preview(FileRequest request, OpenFile file) {
+        if (request.has("pdf")) {
+            return pdf(request, file);
+        }
         return request.has("thumbnail") ? thumbnail(request, file) : text(request, file);
+    }
+
+    /** The entity tag is weak, because each conversion gives other bytes. */
+    private Answer pdf(FileRequest request, OpenFile file) {
+        String tag = "\"" + file.version().object().tag() + "-pdf\"";
+        Answer answer = Conditions.isNotModified(request.http(), tag) ? Answer.of(304) : Answer.of(200)
+                .body("application/pdf", parts.pdfs().of(file, Pages.ALL, RequestScope.admission(request.http())));
+        return answer.with("ETag", "W/" + tag).with("Cache-Control", CACHE_CONTROL)
+                .with("X-Content-Type-Options", "nosniff").with("Content-Disposition", "attachment");
     }
 
     private Answer text(FileRequest request, OpenFile file) {

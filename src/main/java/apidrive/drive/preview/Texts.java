@@ -34,15 +34,19 @@ public final class Texts {
      * @throws UnreadableFile with the lasting reason why there is no text
      */
     public ExtractedText of(OpenFile file, String name) throws UnreadableFile {
-        return extract(file, name, parsers::run);
+        return extract(file, name, true, parsers::run);
     }
 
-    /** Returns the text like {@link #of}, but from a process for jobs, so that no request waits for it. */
+    /**
+     * Returns the text like {@link #of}, but from a process for jobs, so that no request waits for it. Excel's numbers
+     * are plain, as people type them into a search.
+     */
     public ExtractedText forJob(OpenFile file, String name) throws UnreadableFile {
-        return extract(file, name, parsers::runForJob);
+        return extract(file, name, false, parsers::runForJob);
     }
 
-    private ExtractedText extract(OpenFile file, String name, Processes processes) throws UnreadableFile {
+    private ExtractedText extract(OpenFile file, String name, boolean isFormatted, Processes processes)
+            throws UnreadableFile {
         FileVersion version = file.version();
         if (!version.object().label().contentEncoding().isEmpty()) {
             throw new UnreadableFile("This file was stored with a Content-Encoding, which the server does not decode");
@@ -54,7 +58,7 @@ public final class Texts {
             throw new UnreadableFile(known.get());
         }
         try {
-            return ExtractedText.decode(processes.run(TextTask.class, format.name(), source));
+            return ExtractedText.decode(processes.run(TextTask.class, TextTask.argument(format, isFormatted), source));
         } catch (UnreadableFile e) {
             failures.putTextFailure(version, format, e);
             throw e;

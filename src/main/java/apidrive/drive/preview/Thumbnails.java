@@ -16,6 +16,7 @@ import apidrive.parser.FileSource;
 import apidrive.parser.Parsers;
 import apidrive.parser.UnreadableFile;
 import apidrive.parser.picture.Converter;
+import apidrive.parser.picture.OfficePdfTask.Pages;
 import apidrive.parser.picture.PictureFormat;
 import apidrive.parser.picture.ThumbnailTask;
 
@@ -25,12 +26,15 @@ public final class Thumbnails {
 
     private final Parsers parsers;
     private final ThumbnailStore store;
+    private final OfficePdfs officePdfs;
     private final boolean mayRunConverters;
 
     /** A {@link Converter} runs only in a confined process, unless {@code allowsUnconfinedConverters}. */
-    public Thumbnails(Parsers parsers, ThumbnailStore store, boolean allowsUnconfinedConverters) {
+    public Thumbnails(Parsers parsers, ThumbnailStore store, OfficePdfs officePdfs,
+            boolean allowsUnconfinedConverters) {
         this.parsers = parsers;
         this.store = store;
+        this.officePdfs = officePdfs;
         this.mayRunConverters = parsers.isConfined() || allowsUnconfinedConverters;
     }
 
@@ -62,14 +66,25 @@ public final class Thumbnails {
                 request.moveTo(RequestClass.HEAVY);
                 stored = store.find(file.version(), (int) size);  // another request may have made it meanwhile
             }
-            return stored.isPresent() ? Thumbnail.of(stored.get()) : make(file.version(), source, (int) size);
+            if (stored.isPresent()) {
+                return Thumbnail.of(stored.get());
+            }
+            PictureFormat format = PictureFormat.detect(source).orElseThrow(() -> UNSUPPORTED_MEDIA_TYPE.because(
+                    "This file is not a picture, document or video in a format that the server knows"));
+            if (format == PictureFormat.OFFICE) {
+                FileSource firstPage = FileSource.of(officePdfs.of(file, Pages.FIRST, request));
+                return make(file.version(), PictureFormat.PDF, firstPage, (int) size);
+            }
+            requireConverter(format);
+            return make(file.version(), format, source, (int) size);
         } catch (UnreadableFile e) {
             throw UNSUPPORTED_MEDIA_TYPE.because(e.getMessage());
         }
     }
 
-    private Thumbnail make(FileVersion version, FileSource source, int side) throws UnreadableFile {
-        String argument = ThumbnailTask.argument(requireFormat(source), side);
+    private Thumbnail make(FileVersion version, PictureFormat format, FileSource source, int side)
+            throws UnreadableFile {
+        String argument = ThumbnailTask.argument(format, side);
         try {
             Thumbnail thumbnail = Thumbnail.of(parsers.run(ThumbnailTask.class, argument, source));
             store.put(version, side, thumbnail.bytes());
@@ -81,10 +96,7 @@ public final class Thumbnails {
     }
 
     /** These refusals are not stored: they cost little, and a missing program can be installed. */
-    private PictureFormat requireFormat(FileSource source) {
-        byte[] head = source.ranges().read(0, Math.min(source.size(), PictureFormat.HEAD_BYTES));
-        PictureFormat format = PictureFormat.detect(head).orElseThrow(() -> UNSUPPORTED_MEDIA_TYPE.because(
-                "This file is not a picture, PDF or video in a format that the server knows"));
+    private void requireConverter(PictureFormat format) {
         if (!format.isAvailable()) {
             Converter missing = format.converter().orElseThrow();
             throw UNSUPPORTED_MEDIA_TYPE.because("The server needs the program " + missing.program() + " to show "
@@ -94,6 +106,5 @@ public final class Thumbnails {
             throw UNSUPPORTED_MEDIA_TYPE.because("The server needs a sandbox to show "
                     + format.converter().get().files());
         }
-        return format;
     }
 }

@@ -9,10 +9,11 @@ import apidrive.common.os.OperatingSystem;
 import apidrive.parser.Sandbox;
 import com.google.common.base.Suppliers;
 
-/** An optional program that turns a file into a picture. */
+/** An optional program that turns a file into a picture or a PDF. */
 public enum Converter {
     HEIF_CONVERT("heif-convert", "libheif-examples", "HEIC and AVIF photos"),
-    FFMPEG("ffmpeg", "ffmpeg", "videos");
+    FFMPEG("ffmpeg", "ffmpeg", "videos"),
+    LIBRE_OFFICE("soffice", "libreoffice-nogui", "office files");
 
     private static final long SEARCH_INTERVAL_SECONDS = 10;  // a listing asks once for each file
 
@@ -39,6 +40,16 @@ public enum Converter {
     /** The files that need the program, in words for a person. */
     public String files() {
         return files;
+    }
+
+    /** Whether the program never runs unconfined. An office file needs no flaw to include other files and URLs. */
+    public boolean needsSandbox() {
+        return this == LIBRE_OFFICE;
+    }
+
+    /** Whether the program is installed, and has a sandbox if it always needs one. */
+    public boolean isAvailable() {
+        return path().isPresent() && (!needsSandbox() || Sandbox.failure().isEmpty());
     }
 
     /** Where the program is on the node's {@code PATH}; empty unless a parser process can see it there. */

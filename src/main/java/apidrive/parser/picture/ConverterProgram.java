@@ -2,6 +2,7 @@ package apidrive.parser.picture;
 
 import static apidrive.common.problem.Problem.BUSY;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +25,7 @@ import apidrive.parser.UnreadableFile;
 import org.apache.commons.io.FileUtils;
 
 /** Runs a {@link Converter}. It inherits the memory limit of the parser process, and shares its time limits. */
-record ConverterProgram(String path) {
+record ConverterProgram(String path, long maxScratchBytes, Map<String, String> environment) {
     private static final int MAX_OUTPUT_BYTES = 16 << 20;
     private static final Set<Integer> EXIT_CANNOT_START = Set.of(126, 127);  // of nice, and of the dynamic linker
     /** heif-convert starts further threads for each level of nested grids, and has no option against that. */
@@ -34,6 +36,10 @@ record ConverterProgram(String path) {
     /** A program hangs if it has all its input, and uses no processor time for this long. */
     private static final long CHECKS_UNTIL_HUNG = Duration.ofSeconds(15).dividedBy(CHECK_INTERVAL);
     private static final Executor NEW_THREAD = task -> Threads.start("pipe", task);
+
+    ConverterProgram(String path) {
+        this(path, MAX_SCRATCH_BYTES, Map.of());
+    }
 
     /** Returns the standard output. Throws {@link UnreadableFile} if the program fails, and BUSY if it cannot run. */
     byte[] run(List<String> arguments, InputStream input) throws IOException {
@@ -58,14 +64,16 @@ record ConverterProgram(String path) {
 
     private Process start(List<String> arguments) {
         try {
-            return new ProcessBuilder(Stream.of(LOW_PRIORITY, List.of(path), arguments).flatMap(List::stream).toList())
-                    .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            ProcessBuilder command = new ProcessBuilder(
+                    Stream.of(LOW_PRIORITY, List.of(path), arguments).flatMap(List::stream).toList());
+            command.environment().putAll(environment);
+            return command.redirectError(ProcessBuilder.Redirect.DISCARD).start();
         } catch (IOException e) {
             throw BUSY.because("cannot start " + path, e);
         }
     }
 
-    private static void awaitExit(Process process, CompletableFuture<Void> feeding) throws UnreadableFile {
+    private void awaitExit(Process process, CompletableFuture<Void> feeding) throws UnreadableFile {
         Optional<Duration> earlierTime = Optional.empty();
         for (int check = 1; process.isAlive(); check++) {
             if (check % CHECKS_UNTIL_HUNG == 0 && feeding.isDone()) {
@@ -75,11 +83,17 @@ record ConverterProgram(String path) {
                 }
                 earlierTime = time;
             }
-            if (FileUtils.sizeOfDirectory(FileUtils.getTempDirectory()) > MAX_SCRATCH_BYTES) {
+            if (sizeOf(FileUtils.getTempDirectory()) > maxScratchBytes) {
                 throw UnreadableFile.tooComplex();
             }
             Threads.sleep(CHECK_INTERVAL);
         }
+    }
+
+    /** Unlike the methods of FileUtils, this one does not fail when the program deletes a file meanwhile. */
+    private static long sizeOf(File file) {
+        File[] children = FileUtils.isSymlink(file) ? null : file.listFiles();
+        return children == null ? file.length() : Stream.of(children).mapToLong(ConverterProgram::sizeOf).sum();
     }
 
     private static byte[] readOutput(Process process) {

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import apidrive.parser.FileSource;
+
 /** The formats of files that have thumbnails. The first bytes decide, since many clients send no media type. */
 public enum PictureFormat {
     JPEG("\\xFF\\xD8\\xFF", "image/jpeg", "jpe?g|jfif"),
@@ -17,6 +19,10 @@ public enum PictureFormat {
     MP4("....(ftyp|moov|mdat|wide)", "video/(mp4|quicktime|x-m4v|3gpp)", "mp4|mov|m4v|3gp"),
     OTHER_VIDEO("\\x1A\\x45\\xDF\\xA3|RIFF....AVI |OggS|\\x00\\x00\\x01[\\xBA\\xB3]",
             "video/(webm|(x-)?matroska|x-msvideo|ogg|mpeg)", "webm|mkv|avi|ogv|mpe?g"),
+    /** Any ZIP archive, compound file or RTF text: only LibreOffice can tell more. */
+    OFFICE("PK\\x03\\x04|\\xD0\\xCF\\x11\\xE0|\\{\\\\rtf",
+            "(application|text)/rtf|application/vnd\\.(openxmlformats-officedocument|oasis\\.opendocument)\\..*",
+            "(doc|xls|ppt|pps)[xm]?|(dot|xlt|pot)[xm]|xlsb|o[dt][tspg]|rtf"),
     PDF(".*%PDF-", "application/pdf", "pdf");
 
     /** The bytes that {@link #detect} needs: viewers accept the header of a PDF anywhere among them. */
@@ -38,6 +44,11 @@ public enum PictureFormat {
         return Stream.of(values()).filter(format -> format.signature.matcher(head).lookingAt()).findFirst();
     }
 
+    /** Returns the format of a file, of which it reads the first bytes. */
+    public static Optional<PictureFormat> detect(FileSource file) {
+        return detect(file.ranges().read(0, Math.min(file.size(), HEAD_BYTES)));
+    }
+
     /** Returns the format that a file's name, or its media type without parameters, suggests. */
     public static Optional<PictureFormat> guess(String name, String mediaType) {
         String extension = name.contains(".") ? name.substring(name.lastIndexOf('.') + 1) : "";
@@ -50,12 +61,13 @@ public enum PictureFormat {
         return switch (this) {
             case HEIF -> Optional.of(Converter.HEIF_CONVERT);
             case MP4, OTHER_VIDEO -> Optional.of(Converter.FFMPEG);
+            case OFFICE -> Optional.of(Converter.LIBRE_OFFICE);
             default -> Optional.empty();
         };
     }
 
     /** Whether this node can read the format. */
     public boolean isAvailable() {
-        return converter().map(converter -> converter.path().isPresent()).orElse(true);
+        return converter().map(Converter::isAvailable).orElse(true);
     }
 }

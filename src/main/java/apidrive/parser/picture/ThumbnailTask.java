@@ -39,6 +39,7 @@ public final class ThumbnailTask implements ParserTask {
             case HEIF -> HeifPhoto.read(file, side, program);
             case MP4 -> VideoFrame.read(Mp4Stream.withIndexFirst(file), side, program);
             case OTHER_VIDEO -> VideoFrame.read(Channels.newInputStream(file), side, program);
+            case OFFICE -> throw new IllegalArgumentException("an office file must first become a PDF");
         };
         BufferedImage small = ExifOrientation.apply(file, format, scale(Colours.toArgb(picture), side));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -23,7 +23,7 @@ final class OfficeText {
     private OfficeText() {
     }
 
-    static void read(SeekableByteChannel file, TextBuilder text) throws IOException {
+    static void read(SeekableByteChannel file, TextBuilder text, boolean isFormatted) throws IOException {
         InputStream start = Channels.newInputStream(file);
         if (Arrays.equals(start.readNBytes(COMPOUND_FILE.length), COMPOUND_FILE)) {
             boolean isEncrypted = Bytes.indexOf(start.readNBytes(SEARCHED_BYTES), ENCRYPTED_STREAM) >= 0;
@@ -38,7 +38,7 @@ final class OfficeText {
             if (main.isEmpty()) {
                 new OpenDocumentText(archive, text).read();
             } else if (main.endsWith("workbook.xml")) {
-                new WorkbookText(archive, text).read(main);
+                new WorkbookText(archive, text, new NumberFormats(isFormatted)).read(main);
             } else if (main.endsWith("presentation.xml")) {
                 new OpenXmlText(archive, text).readSlides(main);
             } else {

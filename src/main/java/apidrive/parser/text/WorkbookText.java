@@ -15,12 +15,13 @@ final class WorkbookText {
     private final TextBuilder text;
     private final List<String> sharedStrings = new ArrayList<>();
     private final Map<String, String> sheetNames = new LinkedHashMap<>();
-    private final NumberFormats numbers = new NumberFormats();
+    private final NumberFormats numbers;
     private int lastColumn;
 
-    WorkbookText(OfficeArchive archive, TextBuilder text) {
+    WorkbookText(OfficeArchive archive, TextBuilder text, NumberFormats numbers) {
         this.archive = archive;
         this.text = text;
+        this.numbers = numbers;
     }
 
     void read(String main) throws IOException {

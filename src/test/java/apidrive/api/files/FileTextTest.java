@@ -42,6 +42,17 @@ class FileTextTest {
     }
 
     @Test
+    void cells_show_their_formatted_values() throws IOException {
+        files.put("budget.xlsx", TestDocuments.excel("495000", "#,##0.00 \"€\"")).ok();
+        files.put("budget.ods", TestDocuments.completeOpenDocument("spreadsheet", """
+                <table:table table:name='Costs'><table:table-row><table:table-cell office:value='495000'>
+                <text:p>495,000.00 €</text:p></table:table-cell></table:table-row></table:table>""")).ok();
+
+        assertThat(files.get("budget.xlsx?text").document().text("Text")).contains("Costs\n495,000.00 €");
+        assertThat(files.get("budget.ods?text").document().text("Text")).contains("Costs\n495,000.00 €");
+    }
+
+    @Test
     void a_link_gives_the_text_unless_it_limits_downloads() {
         files.write("linked", "shared words");
         String open = TestFiles.createLink(owner, SPACE + "linked");

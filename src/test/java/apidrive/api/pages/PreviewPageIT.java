@@ -113,7 +113,29 @@ class PreviewPageIT extends DrivePageFixture {
     void the_text_of_a_spreadsheet_is_a_table() throws IOException {
         view("costs.xlsx", TestDocuments.word("<p><r><t>Roof</t><tab/><t>900</t></r></p>"));  // gives the same text
 
+        browser.awaitText("Roof");
         assertThat(texts(".cells td")).containsExactly("Roof", "900");
+    }
+
+    /** Needs LibreOffice. */
+    @Test
+    void a_workbook_has_a_thumbnail_and_pages_also_behind_a_link() throws IOException {
+        byte[] workbook = TestDocuments.completeOpenDocument("spreadsheet", """
+                <table:table table:name='Costs'><table:table-row table:number-rows-repeated='12'>
+                <table:table-cell table:number-columns-repeated='9'><text:p>Roof</text:p></table:table-cell>
+                </table:table-row></table:table>""");
+        String isDrawn = "document.querySelector('.file-preview canvas')";
+        view("costs.ods", workbook);
+        browser.screenshot("preview-preparing");
+        awaitScript(isDrawn);
+        browser.assertFitsAndIsAccessible("preview-workbook");
+
+        press(Keys.ESCAPE);
+        awaitScript("document.querySelector('#file-rows img')?.naturalWidth > 0");
+        browser.screenshot("thumbnail-workbook");
+        browser.open(node.uri(createLink(mara, "mara/costs.ods", "HidesDownload", true)));
+        awaitScript(isDrawn);
+        browser.screenshot("preview-workbook-link");
     }
 
     @Test

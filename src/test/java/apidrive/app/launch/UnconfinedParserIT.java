@@ -20,10 +20,11 @@ class UnconfinedParserIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void shows_pictures_but_runs_ffmpeg_only_if_allowed(boolean isAllowed) throws Exception {
+    void runs_ffmpeg_only_if_allowed_and_libre_office_never(boolean isAllowed) throws Exception {
         Path trace = folder.resolve("ffmpeg-ran");
         install("bwrap", "exit 1");
         install("ffmpeg", "touch " + trace + "; exit 1");
+        install("soffice", "touch " + folder.resolve("soffice-ran") + "; exit 1");
         try (WarProcess node = WarProcess.start(List.of("env", "PATH=" + folder + ":" + System.getenv("PATH")),
                 folder.resolve("log"), Path.of(System.getProperty("apidrive-test.war")), "--port", "0",
                 "--data", folder.resolve("data").toString(), "--unconfined-converters=" + isAllowed)) {
@@ -35,6 +36,10 @@ class UnconfinedParserIT {
             files.get("film.ogv?thumbnail=96").is(415);
 
             assertThat(Files.exists(trace)).isEqualTo(isAllowed);
+            assertThat(files.put("letter.rtf", "{\\rtf1 Hello}").is(201).text()).doesNotContain("HasThumbnail");
+            files.get("letter.rtf?thumbnail=96").is(415);
+            files.get("letter.rtf?pdf").is(415);
+            assertThat(folder.resolve("soffice-ran")).doesNotExist();
         }
     }
 

@@ -15,7 +15,6 @@ import java.util.List;
 
 import apidrive.drive.Pictures;
 import apidrive.parser.FileSource;
-import apidrive.parser.FileSources;
 import apidrive.parser.ParserTask;
 import apidrive.parser.Parsers;
 import apidrive.parser.UnconfinedParsers;
@@ -83,7 +82,7 @@ class ConvertersIT {
         String asVideo = ThumbnailTask.argument(PictureFormat.OTHER_VIDEO, 96);
 
         try (Parsers unconfined = UnconfinedParsers.create()) {  // a sandbox would hide the file
-            FileSource file = FileSources.of(playlist.getBytes(UTF_8));
+            FileSource file = FileSource.of(playlist.getBytes(UTF_8));
             assertThatThrownBy(() -> unconfined.run(ThumbnailTask.class, asVideo, file))
                     .isInstanceOf(UnreadableFile.class);
         }
@@ -91,7 +90,7 @@ class ConvertersIT {
 
     @Test
     void a_program_has_a_low_priority_and_the_file_is_blamed_if_it_hangs() throws IOException {
-        FileSource file = FileSources.of(new byte[1]);
+        FileSource file = FileSource.of(new byte[1]);
         try (Parsers parsers = new Parsers()) {
             assertThat(new String(parsers.run(Script.class, "nice", file), UTF_8).strip()).asInt()
                     .isGreaterThanOrEqualTo(10);

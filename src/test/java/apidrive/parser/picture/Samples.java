@@ -19,7 +19,7 @@ import javax.imageio.ImageWriter;
 import javax.imageio.stream.ImageOutputStream;
 
 import apidrive.drive.Pictures;
-import apidrive.parser.FileSources;
+import apidrive.parser.FileSource;
 import apidrive.parser.Parsers;
 import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -95,7 +95,7 @@ final class Samples {
 
     static BufferedImage thumbnail(Parsers parsers, byte[] file, int side) throws IOException {
         String argument = ThumbnailTask.argument(PictureFormat.detect(file).orElseThrow(), side);
-        return Pictures.read(parsers.run(ThumbnailTask.class, argument, FileSources.of(file)));
+        return Pictures.read(parsers.run(ThumbnailTask.class, argument, FileSource.of(file)));
     }
 
     /** Returns the size, and the shades of the top left and bottom right corners, such as "96x48 white black". */

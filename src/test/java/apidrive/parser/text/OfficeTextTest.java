@@ -52,12 +52,7 @@ class OfficeTextTest extends TextFixture {
     @Test
     @Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void a_number_format_of_open_brackets_costs_little() throws IOException {
-        byte[] file = openXml("xl/workbook.xml",
-                "<workbook xmlns:r='" + RELATIONSHIPS + "'><sheets><sheet name='Costs' r:id='1'/></sheets></workbook>",
-                Map.of("xl/_rels/workbook.xml.rels", relationships("worksheet 1", "styles f"),
-                        "xl/f", "<s><numFmts><numFmt numFmtId='200' formatCode='[Red]0%" + "[".repeat(200_000)
-                                + "'/></numFmts><cellXfs><xf numFmtId='200'/></cellXfs></s>",
-                        "xl/1", "<worksheet><sheetData><row><c s='0'><v>0.25</v></c></row></sheetData></worksheet>"));
+        byte[] file = TestDocuments.excel("0.25", "[Red]0%" + "[".repeat(200_000));
 
         assertThat(textOf(OFFICE, file)).isEqualTo("Costs\n25%");
     }

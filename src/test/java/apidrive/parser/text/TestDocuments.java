@@ -56,6 +56,31 @@ public final class TestDocuments {
                 "content.xml", "<document-content><body>" + body + "</body></document-content>"));
     }
 
+    /** Returns an OpenDocument file that LibreOffice opens. The kind is text, spreadsheet or presentation. */
+    public static byte[] completeOpenDocument(String kind, String body) throws IOException {
+        String type = "application/vnd.oasis.opendocument." + kind;
+        String namespaces = Stream.of("office", "text", "table", "drawing", "svg-compatible", "manifest")
+                .map("xmlns:%s='urn:oasis:names:tc:opendocument:xmlns:%<s:1.0' "::formatted)
+                .collect(Collectors.joining()) + "xmlns:xlink='http://www.w3.org/1999/xlink' "
+                + "xmlns:of='urn:oasis:names:tc:opendocument:xmlns:of:1.2'";
+        return zip(Map.of("mimetype", type, "META-INF/manifest.xml", """
+                <manifest:manifest %s><manifest:file-entry manifest:full-path='/' manifest:media-type='%s'/>
+                <manifest:file-entry manifest:full-path='content.xml' manifest:media-type='text/xml'/>
+                </manifest:manifest>""".formatted(namespaces, type), "content.xml", """
+                <office:document-content %s><office:body><office:%s>%s</office:%2$s></office:body>
+                </office:document-content>""".formatted(namespaces, kind, body)));
+    }
+
+    /** Returns an Excel file, which only the text parser reads, with one cell in a number format. */
+    public static byte[] excel(String number, String format) throws IOException {
+        return openXml("xl/workbook.xml",
+                "<workbook xmlns:r='" + RELATIONSHIPS + "'><sheets><sheet name='Costs' r:id='1'/></sheets></workbook>",
+                Map.of("xl/_rels/workbook.xml.rels", relationships("worksheet 1", "styles f"),
+                        "xl/f", "<s><numFmts><numFmt numFmtId='200' formatCode='" + format.replace("<", "&lt;")
+                                + "'/></numFmts><cellXfs><xf numFmtId='200'/></cellXfs></s>",
+                        "xl/1", "<worksheet><row><c s='0'><v>" + number + "</v></c></row></worksheet>"));
+    }
+
     static byte[] zip(Map<String, String> parts) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {

@@ -3,7 +3,7 @@ package apidrive.parser.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import apidrive.parser.FileSources;
+import apidrive.parser.FileSource;
 import apidrive.parser.Parsers;
 import apidrive.parser.UnreadableFile;
 import org.junit.jupiter.api.AfterAll;
@@ -24,7 +24,7 @@ abstract class TextFixture {
     }
 
     static ExtractedText extract(TextFormat format, byte[] file) throws UnreadableFile {
-        return ExtractedText.decode(parsers.run(TextTask.class, format.name(), FileSources.of(file)));
+        return ExtractedText.decode(parsers.run(TextTask.class, format.name(), FileSource.of(file)));
     }
 
     static String textOf(TextFormat format, byte[] file) throws UnreadableFile {

@@ -67,7 +67,8 @@ public final class NodeAdminResource {
                         .with("AllowsUnconfinedConverters", config.allowsUnconfinedConverters()))
                 .with("Converters", Arrays.stream(Converter.values()).map(converter -> new Document()
                         .with("Program", converter.program()).with("DebianPackage", converter.debianPackage())
-                        .with("Files", converter.files()).with("IsInstalled", converter.path().isPresent())).toList());
+                        .with("Files", converter.files()).with("NeedsSandbox", converter.needsSandbox())
+                        .with("IsInstalled", converter.path().isPresent())).toList());
     }
 
     /** Returns the slot counts, and the chunks and bytes that expire on each day (UTC) unless they are retrieved. */

@@ -7,11 +7,15 @@ import apidrive.common.sql.Database;
 import apidrive.directory.files.version.FileVersion;
 import apidrive.object.ContentKey;
 import apidrive.parser.UnreadableFile;
+import apidrive.parser.picture.OfficePdfTask.Pages;
 import apidrive.parser.text.TextFormat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The stored thumbnails, and the reasons why contents have none, or no text. It checks no rights. Thread-safe. */
+/**
+ * The stored thumbnails and PDFs of contents, and the reasons why contents have none, or no text. It checks no rights.
+ * Thread-safe.
+ */
 public final class ThumbnailStore {
     private static final Logger LOG = LoggerFactory.getLogger(ThumbnailStore.class);
     private static final String ANY_PICTURE = "any picture";
@@ -44,8 +48,17 @@ public final class ThumbnailStore {
 
     /** Returns the picture with this maximum side in pixels. If there is none, throws the stored failure, if any. */
     public Optional<byte[]> find(FileVersion file, int side) throws UnreadableFile {
+        return find(file, pictureKind(side), ANY_PICTURE);
+    }
+
+    /** Returns the PDF of an office file. If there is none, throws the stored failure, if any. */
+    public Optional<byte[]> findPdf(FileVersion file, Pages pages) throws UnreadableFile {
+        return find(file, pdfKind(pages), pdfKind(pages));
+    }
+
+    private Optional<byte[]> find(FileVersion file, String kind, String kindOfFailure) throws UnreadableFile {
         Optional<Row> found = directory.first(FIND, row -> new Row(row.getBytes(1), row.getString(2)), file.content(),
-                pictureKind(side), ANY_PICTURE);
+                kind, kindOfFailure);
         if (found.map(Row::failure).isPresent()) {
             throw new UnreadableFile(found.get().failure());
         }
@@ -54,17 +67,29 @@ public final class ThumbnailStore {
 
     /** Stores a picture, encrypted if the file is private. Does nothing if there is no room or the database fails. */
     public void put(FileVersion file, int side, byte[] picture) {
+        put(file, pictureKind(side), picture);
+    }
+
+    /** Stores a PDF, encrypted if the file is private. Does nothing if there is no room or the database fails. */
+    public void putPdf(FileVersion file, Pages pages, byte[] pdf) {
+        put(file, pdfKind(pages), pdf);
+    }
+
+    private void put(FileVersion file, String kind, byte[] picture) {
         byte[] stored = key(file).map(key -> key.encryptSalted(picture)).orElse(picture);
         if (room.tryAdd(stored.length)) {
-            insert(file, pictureKind(side), new Row(stored, null));
+            insert(file, kind, new Row(stored, null));
         }
     }
 
     /** Stores why a file has no thumbnail. Does nothing if there is no room or the database fails. */
     public void putFailure(FileVersion file, UnreadableFile failure) {
-        if (room.tryAdd(0)) {
-            insert(file, ANY_PICTURE, new Row(null, failure.getMessage()));
-        }
+        putFailure(file, ANY_PICTURE, failure);
+    }
+
+    /** Stores why a file has no PDF. Does nothing if there is no room or the database fails. */
+    public void putPdfFailure(FileVersion file, Pages pages, UnreadableFile failure) {
+        putFailure(file, pdfKind(pages), failure);
     }
 
     /** Returns the stored reason why a file has no text in this format. */
@@ -74,14 +99,22 @@ public final class ThumbnailStore {
 
     /** Stores why a file has no text in this format. Does nothing if there is no room or the database fails. */
     public void putTextFailure(FileVersion file, TextFormat format, UnreadableFile failure) {
+        putFailure(file, textKind(format), failure);
+    }
+
+    private void putFailure(FileVersion file, String kind, UnreadableFile failure) {
         if (room.tryAdd(0)) {
-            insert(file, textKind(format), new Row(null, failure.getMessage()));
+            insert(file, kind, new Row(null, failure.getMessage()));
         }
     }
 
     /** Each format has a row of its own, because a new name can make a file readable. */
     private static String textKind(TextFormat format) {
         return "text " + format;
+    }
+
+    private static String pdfKind(Pages pages) {
+        return "pdf " + pages;
     }
 
     private static String pictureKind(int side) {

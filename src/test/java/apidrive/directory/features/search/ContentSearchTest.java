@@ -45,6 +45,14 @@ class ContentSearchTest {
     }
 
     @Test
+    void finds_the_plain_number_of_a_formatted_cell() throws IOException {
+        ada.client().put(ada.url("costs.xlsx"), TestDocuments.excel("495000", "#,##0.00")).is(201);
+        awaitIndex(ada);
+
+        assertThat(ada.find("495000")).containsExactly("costs.xlsx");
+    }
+
+    @Test
     void lists_names_first_and_then_documents_with_their_passages() throws IOException {
         ada.write("often.md", "budget budget budget and more");
         ada.client().put(ada.url("letter.docx"),
