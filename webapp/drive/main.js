@@ -38,14 +38,12 @@ const main = document.getElementById('main');
 const scrollPositions = new Map();
 const justStored = new Set(); // uploaded files that the view does not list yet
 let view = null;
-let knownItems = []; // without the changes that came by themselves, which an upload must not replace unnoticed
 let latestLoad = 0;
 let isReloading = false;
 
 const uploads = createUploads({
   tray: document.getElementById('tray'),
   currentFolder: () => (view?.folder && may('add', view.folder) ? { ...view.folder, Title: view.title } : null),
-  knownTag: (Space, Path) => knownItems.find((item) => isSame(item, { Space, Path }))?.ETag,
   onChange: () => showUploads(uploadRows()),
   onStored: showStored,
 });
@@ -87,7 +85,6 @@ async function load() {
   const next = await fetchView(names).catch((failure) => viewAfter(failure, hash));
   if (number === latestLoad) {
     storedBefore.forEach((file) => justStored.delete(file));
-    knownItems = next.items;
     show({ ...next, hash });
     main.ariaBusy = null;
     document.documentElement.dataset.ready = '';

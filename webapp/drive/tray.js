@@ -10,7 +10,7 @@ const MAX_NOTES = 100;
 const CLOSE_MS = 8_000; // after uploads without errors and warnings
 const FILE_COST_BYTES = 100_000; // storing a file takes about as long as sending this much
 
-export const isUnfinished = ({ state }) => state === 'queued' || state === 'busy';
+export const isUnfinished = ({ state }) => ['queued', 'busy', 'asking'].includes(state);
 
 export const total = (items, field) => items.reduce((sum, item) => sum + item[field], 0);
 
@@ -48,10 +48,12 @@ export function createTray(parent, { cancel, retry, close }) {
     announce(waiting ? about.textContent : 'Uploading');
   }
 
-  function showResult(done, noted) {
+  function showResult(done, skipped, noted) {
     rate.reset();
-    title.textContent = failed.length > 0 ? `${amount(failed)} not uploaded` : `${amount(done)} uploaded`;
-    about.textContent = failed.length > 0 && done.length > 0 ? `${amount(done)} uploaded` : '';
+    const [first = '', ...others] = Object.entries({ 'not uploaded': failed, uploaded: done, skipped })
+      .filter(([, some]) => some.length > 0).map(([outcome, some]) => `${amount(some)} ${outcome}`);
+    title.textContent = first;
+    about.textContent = others.join(' · ');
     announce(box.hidden ? '' : `${title.textContent}. ${noted[0]?.note ?? ''}`);
     if (!box.hidden && noted.length === 0) {
       timer = setTimeout(close, CLOSE_MS);
@@ -69,7 +71,8 @@ export function createTray(parent, { cancel, retry, close }) {
     unfinished = items.filter(isUnfinished);
     failed = items.filter(({ state }) => state === 'failed');
     const done = items.filter(({ state }) => state === 'done');
-    const noted = failed.concat(done.filter(({ note }) => note));
+    const skipped = items.filter(({ state }) => state === 'skipped');
+    const noted = failed.concat(done.filter(({ note }) => note), skipped);
     const isBusy = unfinished.length > 0;
     box.hidden = items.length === 0;
     bar.hidden = !isBusy;
@@ -88,7 +91,7 @@ export function createTray(parent, { cancel, retry, close }) {
     if (isBusy) {
       showProgress(items);
     } else {
-      showResult(done, noted);
+      showResult(done, skipped, noted);
     }
   };
 }

@@ -1,11 +1,11 @@
-// The queue of uploads. An item is {file, space, path, tag, size, sent, state, waiting, note, failure}; its state is
-// queued, busy, done or failed.
+// The queue of uploads. An item is {file, name, space, path, questions, upload, size, sent, state, waiting, note,
+// failure}; its state is queued, busy, asking, done, skipped or failed.
 
-import { displayName } from '../shared/display-names.js';
 import { urlOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
+import { Questions } from '../shared/transfer/conflict.js';
 import { UNREADABLE, droppedTree, fileInput, onDrop } from '../shared/transfer/drop.js';
-import { FileUpload, TRANSIENT } from '../shared/transfer/file-upload.js';
+import { Conflict, FileUpload, TRANSIENT } from '../shared/transfer/file-upload.js';
 import { portion, sentence } from '../shared/format.js';
 import { pathWarning } from '../shared/names.js';
 import { cleanUp } from '../shared/transfer/unfinished.js';
@@ -17,7 +17,7 @@ import { createTray, isUnfinished, total } from './tray.js';
 
 const MAX_CONCURRENT = 5; // a browser opens six connections to a server; one is for the page
 const REDRAW_MS = 250;
-const QUEUED = { state: 'queued', sent: 0, waiting: null, note: null, failure: null };
+const QUEUED = { state: 'queued', upload: null, sent: 0, waiting: null, note: null, failure: null };
 const MESSAGES = {
   401: 'You are signed out. Sign in, then upload it again.',
   403: 'You may not add files to this folder.',
@@ -32,26 +32,29 @@ const failed = (failure) => ({
 
 /**
  * Uploads chosen and dropped files to `currentFolder()`, which is {Space, Path, Title} or null, with progress in the
- * element `tray`. `knownTag(space, path)` is the ETag that the user's list shows: only that version is replaced.
- * Calls `onChange` when `rows` would return something new, and `onStored` with {Space, Path} after each file.
+ * element `tray`. Calls `onChange` when `rows` would return something new, and `onStored` with {Space, Path} after
+ * each file.
  */
-export function createUploads({ tray, currentFolder, knownTag, onChange, onStored }) {
+export function createUploads({ tray, currentFolder, onChange, onStored }) {
   let items = [];
   let queue = [];
   let timer = null;
-  const running = new Map(); // FileUploads, by item
+  let running = 0;
   const drawTray = createTray(tray, { cancel, retry: enqueue, close });
 
   function add(folder, files) {
+    const questions = new Questions({ isMany: files.length > 1, me: account.name });
     const added = files.map(({ path, file }) => ({
       file,
+      name: path,
       space: folder.Space,
       path: folder.Path + path,
-      tag: knownTag(folder.Space, folder.Path + path),
+      questions,
       size: file?.size ?? 0,
       warning: pathWarning(path),
     }));
-    items = (items.some(isUnfinished) ? items : items.filter(({ note }) => note)).concat(added);
+    items = (items.some(isUnfinished) ? items : items.filter(({ state, note }) => note && state !== 'skipped'))
+      .concat(added);
     enqueue(added);
   }
 
@@ -72,7 +75,7 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
   }
 
   function advance() {
-    while (running.size < MAX_CONCURRENT && queue.length > 0) {
+    while (running < MAX_CONCURRENT && queue.length > 0) {
       run(queue.shift());
     }
   }
@@ -82,30 +85,41 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
       update(item, { state: 'failed', note: UNREADABLE });
       return;
     }
-    const target = {
-      url: urlOf({ Space: item.space, Path: '' }),
-      isPublic: item.space === PUBLIC,
-      mayResume: true,
-      keepsBoth: true,
-      encrypt: uploadEncryption({ Space: item.space }),
-    };
     // Encryption adds a few bytes, so `done` may exceed the size.
-    const upload = new FileUpload(item, target,
+    item.upload ??= new FileUpload(item, targetOf(item.space),
       ({ done, waiting }) => update(item, { sent: Math.min(done, item.size), waiting }));
-    running.set(item, upload);
+    running++;
     update(item, { state: 'busy' });
-    update(item,
-      await upload.run().then(() => ({ state: 'done', sent: item.size, note: noteOf(item, upload) }), failed));
-    running.delete(item);
+    try {
+      await item.upload.run();
+      update(item, { state: 'done', sent: item.size, note: noteOf(item) });
+      onStored({ Space: item.space, Path: item.upload.path });
+    } catch (failure) {
+      if (failure instanceof Conflict) {
+        ask(item, failure);
+      } else {
+        update(item, failed(failure));
+      }
+    }
+    running--;
     advance();
-    if (item.state === 'done') {
-      onStored({ Space: item.space, Path: upload.path });
+  }
+
+  /** The other files go on meanwhile. */
+  async function ask(item, conflict) {
+    update(item, { state: 'asking', waiting: null });
+    if (!await item.questions.settle(conflict, item.name)) {
+      update(item, { state: 'skipped', note: 'Skipped. The file that was there is unchanged.' });
+    } else if (items.includes(item)) {
+      update(item, { state: 'queued' });
+      queue.unshift(item);
+      advance();
     }
   }
 
   function cancel(some) {
     const cancelled = new Set(some.filter(isUnfinished));
-    cancelled.forEach((item) => running.get(item)?.cancel());
+    cancelled.forEach((item) => item.upload?.cancel());
     items = items.filter((item) => !cancelled.has(item));
     queue = queue.filter((item) => !cancelled.has(item));
     redraw();
@@ -158,6 +172,13 @@ export function createUploads({ tray, currentFolder, knownTag, onChange, onStore
   };
 }
 
+const targetOf = (Space) => ({
+  url: urlOf({ Space, Path: '' }),
+  isPublic: Space === PUBLIC,
+  mayResume: true,
+  encrypt: uploadEncryption({ Space }),
+});
+
 /** A space may have been encrypted since the page was loaded. Calls `onWait` and retries while the server is away. */
 async function reloadKeys(onWait, attempt = 1) {
   try {
@@ -202,20 +223,17 @@ function statusOf(group) {
   if (group.some(({ state, waiting }) => state === 'busy' && waiting)) {
     return 'Trying again …';
   }
+  if (group.filter(isUnfinished).every(({ state }) => state === 'asking')) {
+    return 'Waiting for your answer';
+  }
   return group.every(({ state }) => state === 'queued')
     ? 'In the queue'
     : portion(total(group, 'sent'), total(group, 'size'));
 }
 
 /** What the user should know about a stored file, if anything. */
-function noteOf(item, { other, path }) {
-  if (path === item.path) {
-    return item.warning;
-  }
-  const person = other?.ModifiedBy === account.name ? 'you' : displayName(other?.ModifiedBy) ?? 'another person';
-  let reason = `There is a different file from ${person}`;
-  if (item.tag) {
-    reason = other?.ETag === item.tag ? 'You may not replace it' : `${person} changed it too`;
-  }
-  return `${sentence(`${reason}: both kept`)} Yours is “${path.split('/').at(-1)}”. ${item.warning ?? ''}`;
+function noteOf({ path, upload, warning }) {
+  return upload.path === path
+    ? warning
+    : `Both are kept. Yours is “${upload.path.split('/').at(-1)}”. ${warning ?? ''}`;
 }

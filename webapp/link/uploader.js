@@ -1,8 +1,9 @@
 // Uploads files and folders to the current folder. Uploads continue if the user opens another folder.
 
 import { el } from '../shared/dom.js';
+import { Questions } from '../shared/transfer/conflict.js';
 import { UNREADABLE, droppedTree, fileInput, onDrop } from '../shared/transfer/drop.js';
-import { FileUpload } from '../shared/transfer/file-upload.js';
+import { Conflict, FileUpload } from '../shared/transfer/file-upload.js';
 import { bytes, count, plural, sentence } from '../shared/format.js';
 import { button, field } from '../shared/forms.js';
 import { Cancelled } from '../shared/transfer/gate.js';
@@ -12,11 +13,9 @@ import { loadSession, mayUpload } from '../shared/session.js';
 
 const MAX_CONCURRENT = 3; // a browser opens six connections to a server; the rest is for the page
 const MAX_ROWS = 100; // of waiting files, and of added ones; thousands would freeze the page
-const EXISTS = 412;
 const MESSAGES = {
   401: 'The password is needed again. Reload the page.',
   404: 'This folder is no longer shared.',
-  [EXISTS]: 'A file with this name is already there.',
   507: 'There is not enough room for this file.',
 };
 
@@ -63,12 +62,13 @@ export function uploader(url, rights, label, onAdded) {
     };
   const isFolder = url.endsWith('/');
   const receive = (files) => {
+    const questions = new Questions({ isMany: files.length > 1, mayKeepBoth: isFolder });
     const uploads = files.map(({ path, file }, index) => ({
       file,
       name: path,
       path: isFolder ? path : '',
       url,
-      rights,
+      questions,
       onAdded,
       list,
       row: index < MAX_ROWS || !file ? new Row(path, file?.size) : null,
@@ -118,16 +118,33 @@ async function start(upload, isResumable) {
     upload.row = new Row(upload.name, upload.file.size);
     upload.list.rows.prepend(upload.row.root);
   }
-  const { url, keepsBoth, row } = upload;
+  const { url, row } = upload;
   running++;
-  const target = { url, keepsBoth, mayResume: isResumable, isLink: true, sender: sender?.control.value };
-  upload.transfer = new FileUpload(upload, target, ({ done, waiting }) => row.advance(done, waiting));
+  const target = { url, mayResume: isResumable, isLink: true, sender: sender?.control.value };
+  upload.transfer ??= new FileUpload(upload, target, ({ done, waiting }) => row.advance(done, waiting));
   row.advance(0, null);
-  await upload.transfer.run().then(() => finish(upload),
-    (failure) => failure instanceof Cancelled || fail(upload, failure));
+  await upload.transfer.run().then(() => finish(upload), (failure) => {
+    if (failure instanceof Conflict) {
+      ask(upload, failure);
+    } else if (!(failure instanceof Cancelled)) {
+      fail(upload, failure);
+    }
+  });
   running--;
   summarize(upload.list);
   advance();
+}
+
+/** The other files go on meanwhile. */
+async function ask(upload, conflict) {
+  upload.row.show('queued', 'Waiting for your answer');
+  if (await upload.questions.settle(conflict, upload.path || conflict.other.Name)) {
+    queue.unshift(upload);
+    advance();
+  } else {
+    upload.row.end('gone', 'Skipped. The file that was there is unchanged.');
+    upload.row.actions(upload.row.removeAction);
+  }
 }
 
 function finish({ file, path, transfer, row, onAdded, list }) {
@@ -151,18 +168,10 @@ function summarize({ summary, done }) {
 }
 
 function fail(upload, { status, message }) {
-  const { path, rights, row, transfer } = upload;
-  const again = (label, changes) => ({
-    label,
-    act: () => {
-      enqueue({ ...upload, ...changes });
-      advance();
-    },
-  });
-  const choices = status !== EXISTS ? [again('Try again')] : [
-    path !== '' && again('Keep both', { keepsBoth: true, tag: undefined }),
-    rights.includes('change') && again('Replace', { tag: transfer.other?.ETag }),
-  ];
-  row.end('failed', MESSAGES[status] ?? sentence(message));
-  row.actions(...choices.filter(Boolean), row.removeAction);
+  const act = () => {
+    enqueue({ ...upload, transfer: null });
+    advance();
+  };
+  upload.row.end('failed', MESSAGES[status] ?? sentence(message));
+  upload.row.actions({ label: 'Try again', act }, upload.row.removeAction);
 }

@@ -1,12 +1,10 @@
 // Edits a text file in a dialog over the whole page.
 
-import { displayName } from '../../shared/display-names.js';
 import { el } from '../../shared/dom.js';
 import { sentence } from '../../shared/format.js';
 import { button, iconButton, openDialog } from '../../shared/forms.js';
 import { helpFor } from '../../shared/help.js';
 import { temporaryUrl } from '../../shared/preview/source.js';
-import { account } from '../account.js';
 import { TextFile } from './text-file.js';
 
 /** Opens when it is created. The promise `closed` resolves when the user has left it. */
@@ -76,11 +74,14 @@ export class Editor {
 
   async #write() {
     this.#status.textContent = 'Saving …';
+    const { name } = this.#file;
     try {
-      const other = await this.#file.save(this.#area.value, ({ waiting }) => {
+      await this.#file.save(this.#area.value, ({ waiting }) => {
         this.#status.textContent = waiting ? `Not saved yet: ${waiting.reason}. Trying again …` : 'Saving …';
       });
-      this.#notice.textContent = other ? conflictText(other, this.#file.name) : '';
+      this.#notice.textContent = this.#file.name === name
+        ? ''
+        : `Both are kept. Your text is saved as “${this.#file.name}”.`;
     } catch (failure) {
       this.#notice.replaceChildren(`Your text is not saved. ${sentence(failure.message)}`, helpFor(failure) ?? '',
         button('Download my text', () => this.#download()));
@@ -124,11 +125,4 @@ export class Editor {
     this.#dialog.close();
     this.#dialog.remove();
   }
-}
-
-function conflictText({ ModifiedBy }, copyName) {
-  const cause = ModifiedBy && ModifiedBy !== account.name
-    ? `${displayName(ModifiedBy)} changed this file too`
-    : 'This file was also changed elsewhere';
-  return `${cause}: both are kept. Your text is saved as “${copyName}”.`;
 }

@@ -3,7 +3,10 @@
 import { bytes } from '../../shared/format.js';
 import { exchange } from '../../shared/http.js';
 import { nameOf, urlOf } from '../../shared/shares.js';
-import { FileUpload } from '../../shared/transfer/file-upload.js';
+import { Questions } from '../../shared/transfer/conflict.js';
+import { Conflict, FileUpload } from '../../shared/transfer/file-upload.js';
+import { account, may } from '../account.js';
+import { parentOf } from '../address.js';
 import { currentFile, fileUrl } from '../api.js';
 import { isEncrypted } from '../crypto/keyring.js';
 import { decrypted, uploadEncryption } from '../encrypted.js';
@@ -11,17 +14,13 @@ import { decodeText, encodeText } from './text-format.js';
 
 const MAX_BYTES = 1_000_000; // typing in a longer text is slow
 
-const targetOf = ({ Space }, keepsBoth) => ({
-  url: urlOf({ Space, Path: '' }),
-  keepsBoth,
-  encrypt: uploadEncryption({ Space }),
-});
+const targetOf = ({ Space }) => ({ url: urlOf({ Space, Path: '' }), encrypt: uploadEncryption({ Space }) });
 
 /** Fails with status 412 if a file with other bytes has the path. */
 export const createEmpty = (file) =>
   new FileUpload(
     { file: new File([], file.Name, { type: 'text/plain; charset=utf-8' }), path: file.Path },
-    targetOf(file, false),
+    targetOf(file),
     () => {},
   ).run();
 
@@ -32,7 +31,7 @@ export class TextFile {
   #format;
   #upload = null;
 
-  /** Reads the tag before the bytes, so that a change between the two leads to a copy, and is never replaced. */
+  /** Reads the tag before the bytes, so that a change between the two leads to a question. */
   static async load(item) {
     const file = await currentFile(item);
     if (file.Size > MAX_BYTES) {
@@ -61,22 +60,28 @@ export class TextFile {
   }
 
   /**
-   * Stores a new version. If the file has changed elsewhere, stores a copy, and stands for that copy from then on.
-   * Resolves with the ?info of the changed file in that case, and else with null. Calls `onProgress` like FileUpload.
+   * Stores a new version. If the file is locked or has changed elsewhere, asks what to do. After "Keep both", it
+   * stands for the copy. Calls `onProgress` like FileUpload.
    */
   async save(text, onProgress) {
     const { Path, ETag } = this.#file;
-    const upload = new FileUpload({ file: this.encode(text), path: Path, tag: ETag }, targetOf(this.#file, true),
-      onProgress);
+    const upload = new FileUpload({ file: this.encode(text), path: Path, tag: ETag }, targetOf(this.#file), onProgress);
+    const mayKeepBoth = may('add', parentOf(this.#file));
+    const questions = new Questions({ mayKeepBoth, skipLabel: 'Cancel', me: account.name });
+    const run = () =>
+      upload.run().catch(async (failure) => {
+        if (!(failure instanceof Conflict)) {
+          throw failure;
+        }
+        if (!await questions.settle(failure, this.name)) {
+          throw new Error(failure.isLocked ? 'The file is locked.' : 'The file on the drive is unchanged.');
+        }
+        await run();
+      });
     this.#upload = upload;
-    await upload.run().catch((failure) => {
-      throw upload.other && upload.other.ETag !== ETag
-        ? new Error('The file was changed elsewhere, and a copy cannot be added to its folder.')
-        : failure;
-    });
+    await run();
     this.text = text;
     this.#file = { ...this.#file, Path: upload.path, ETag: upload.storedTag };
-    return upload.other;
   }
 
   cancelSave() {

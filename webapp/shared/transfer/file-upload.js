@@ -2,9 +2,10 @@
 // the user has not seen is never replaced.
 
 import { fileTag } from '../digest.js';
+import { isInTheWay } from '../file-lock.js';
 import { OverQuota } from './failure.js';
 import { Gate } from './gate.js';
-import { encodePath, httpError } from '../http.js';
+import { HttpError, encodePath, httpError } from '../http.js';
 import { numbered } from '../names.js';
 import { TransientError, retryAfter, terminate, transmit } from './tus.js';
 import { MAX_DIRECT_BYTES, Upload, requireReadable, retryDelay, sliceOf } from './upload.js';
@@ -12,6 +13,8 @@ import { MAX_DIRECT_BYTES, Upload, requireReadable, retryDelay, sliceOf } from '
 const MAX_SINGLE_REQUEST_BYTES = 4 * 1024 ** 2; // larger files are resumable
 const MAX_NUMBER = 1_000; // of a name like "cv (2).pdf"
 const HASHED_BYTES_PER_MS = 1_000; // the rate at which a very slow server turns a resumable upload into a file
+const [EXISTS, LOCKED] = [412, 423];
+const DATE_PRECISION_MS = 1_000; // of the header Date
 /** The statuses after which a request is worth repeating. */
 export const TRANSIENT = [408, 429, 502, 503, 504];
 
@@ -22,9 +25,27 @@ function dateHeader(file) {
   return year >= 1 && year <= 9999 ? { 'Apidrive-Modified-At': date.toISOString() } : {};
 }
 
+/** A file with other bytes has the name. The upload keeps what it has sent, and can run again. */
+export class Conflict extends HttpError {
+  /**
+   * @param {FileUpload} upload
+   * @param {XMLHttpRequest} info the answer to ?info about the other file
+   * @param {number} status of the refused write
+   * @param {string} [tag] of the version that the write was to replace
+   */
+  constructor(upload, info, status, tag) {
+    super(EXISTS, 'A file with this name is already there.');
+    this.upload = upload;
+    this.other = JSON.parse(info.responseText);
+    /** By the clock of the server, in ms. */
+    this.foundBy = (Date.parse(info.getResponseHeader('Date')) || Date.now()) + DATE_PRECISION_MS;
+    this.isChangedAgain = Boolean(tag) && tag !== this.other.ETag;
+    this.isLocked = status === LOCKED || isInTheWay(this.other.Lock);
+    this.mayReplace = status === EXISTS && !this.isLocked && this.other.Rights.includes('change');
+  }
+}
+
 export class FileUpload {
-  /** The ?info of a different file that has the wanted name, if there is one. */
-  other = null;
   /** The ETag of the file once it is stored, if the server reveals it. */
   storedTag = null;
   #gate = new Gate();
@@ -48,7 +69,6 @@ export class FileUpload {
    *   url        the address to which the path is appended
    *   isPublic   whether files are stored there without encryption
    *   mayResume  whether the server takes resumable uploads from this browser
-   *   keepsBoth  whether to choose a numbered name if another file has the name, instead of failing with 412
    *   isLink     whether the address is that of a link, which takes no parts
    *   sender     the name that the user of a link has given, if any
    *   encrypt    in an encrypted space, {file, path}: functions that return what the server gets
@@ -70,14 +90,22 @@ export class FileUpload {
     this.#resumable?.cancel();
   }
 
-  /** Resolves once the file is stored. Throws HttpError, Failure or Cancelled. */
+  /** Lets the next run replace the version that this ?info describes, and no other. */
+  replace({ ETag }) {
+    this.#tag = ETag;
+  }
+
+  /** Lets the next run store the file under the first free name with a number. */
+  keepBoth() {
+    this.#number++;
+    this.#tag = undefined;
+  }
+
+  /** Resolves once the file is stored. Throws Conflict, another HttpError, Failure or Cancelled. */
   async run() {
-    this.#file = this.#item.file;
-    if (this.#target.encrypt && !this.path.endsWith('/')) {
-      await requireReadable(this.#file);
-      this.#file = await this.#target.encrypt.file(this.#file, this.path, this.#gate.signal);
+    if (!this.#file) {
+      await this.#prepare();
     }
-    this.#isResumable = this.#target.mayResume && this.#file.size > MAX_SINGLE_REQUEST_BYTES;
     for (let isStored = false; !isStored;) {
       isStored = await this.#write().then(() => true, (refusal) => this.#adapt(refusal))
         .catch((problem) => this.#backOff(problem)) === true;
@@ -85,6 +113,15 @@ export class FileUpload {
     if (this.#uploaded?.key || this.#uploaded?.object === null) {
       terminate(this.#uploaded.url);
     }
+  }
+
+  async #prepare() {
+    this.#file = this.#item.file;
+    if (this.#target.encrypt && !this.path.endsWith('/')) {
+      await requireReadable(this.#file);
+      this.#file = await this.#target.encrypt.file(this.#file, this.path, this.#gate.signal);
+    }
+    this.#isResumable = this.#target.mayResume && this.#file.size > MAX_SINGLE_REQUEST_BYTES;
   }
 
   async #write() {
@@ -127,7 +164,7 @@ export class FileUpload {
   }
 
   async #newResumable(isInParts = false) {
-    const path = await this.#storedPath(this.#item.path);
+    const path = await this.#storedPath(this.path);
     this.#gate.signal.throwIfAborted();
     const options = this.#target.isPublic ? { lifetime: 'P1D' } : { private: '' };
     return new Upload(this.#file, this.#onProgress, options, this.#target.url + path,
@@ -149,23 +186,33 @@ export class FileUpload {
       return false;
     }
     const mayNotReplace = refusal.status === 403 && this.#tag;
-    if ((refusal.status !== 412 && !mayNotReplace) || this.#number === MAX_NUMBER) {
+    if ((![EXISTS, LOCKED].includes(refusal.status) && !mayNotReplace) || this.#number === MAX_NUMBER) {
       throw refusal;
     }
-    const other = await this.#send('GET', '?info').then((info) => JSON.parse(info.responseText),
-      (failure) => ([403, 404].includes(failure.status) ? null : Promise.reject(failure)));
-    const file = this.#file;
-    if (other?.Size === file.size && other.ETag === `"${await fileTag(file, other.PartSizes, this.#gate.signal)}"`) {
-      this.storedTag = other.ETag;
+    return this.#compare(refusal);
+  }
+
+  /** Looks at the file that has the name. Returns true if it has the same bytes. */
+  async #compare(refusal) {
+    const info = await this.#send('GET', '?info')
+      .catch((failure) => ([403, 404].includes(failure.status) ? null : Promise.reject(failure)));
+    if (!info && this.#tag) { // it was deleted
+      this.#tag = undefined;
+      return false;
+    }
+    const conflict = info && new Conflict(this, info, refusal.status, this.#tag);
+    if (conflict?.other.Kind !== 'file') {
+      throw refusal;
+    }
+    const { Size, ETag, PartSizes } = conflict.other;
+    if (Size === this.#file.size && ETag === `"${await fileTag(this.#file, PartSizes, this.#gate.signal)}"`) {
+      this.storedTag = ETag;
       return true;
     }
-    this.other ??= other;
-    if (!this.#target.keepsBoth) {
-      throw refusal;
+    if (this.#number === 1) {
+      throw conflict;
     }
-    const wasDeleted = this.#tag && !other;
-    this.#number += wasDeleted ? 0 : 1;
-    this.#tag = undefined;
+    this.keepBoth();
     return false;
   }
 

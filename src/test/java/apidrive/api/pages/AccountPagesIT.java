@@ -340,7 +340,7 @@ class AccountPagesIT extends OwnNodePageFixture {
         browser.choose("#share-input", Files.writeString(folder.resolve("list.txt"), "by Jonas"));
         browser.awaitText("already there");
         assertThat(call(mara, "GET", "files/mara/Team/list.txt", null).text()).isEqualTo("by Mara");
-        browser.press("Replace");
+        browser.click("Replace");
         browser.awaitState("done");
         assertThat(call(mara, "GET", "files/mara/Team/list.txt", null).text()).isEqualTo("by Jonas");
     }
@@ -368,7 +368,7 @@ class AccountPagesIT extends OwnNodePageFixture {
         URI link = link("'Path': 'Films/', 'Rights': ['see', 'add']");
         browser.clearLogsAndOpen(link);
         browser.choose("#share-input", Files.write(folder.resolve("film.bin"), new byte[4_500_000]));
-        browser.press("Keep both");
+        browser.click("Keep both");
 
         browser.awaitText("Added as “film (2).bin”");
         assertThat(call(mara, "GET", "files/mara/Films/film.bin", null).text()).isEqualTo("by Mara");

@@ -14,6 +14,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 import apidrive.api.pages.proxy.FaultProxy;
 import apidrive.api.pages.proxy.TcpProxy;
@@ -22,6 +23,7 @@ import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
 import org.openqa.selenium.Cookie;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
@@ -38,6 +40,7 @@ class DriveUploadsIT extends PageFixture {
         administrator = TestAccounts.administrator(node);
         mara = invite(administrator, "mara");
         jonas = invite(administrator, "jonas");
+        administrator.ok("PUT", "/api/admin/accounts/jonas", "DisplayName", "Jonas Berg");
         browser.size(1280, 800);
         browser.open(node.uri("/account/"));
         browser.find("[name=name]").sendKeys("mara", Keys.TAB, PASSWORD, Keys.ENTER);
@@ -65,22 +68,126 @@ class DriveUploadsIT extends PageFixture {
     }
 
     @Test
-    void a_file_that_another_person_changed_is_not_replaced() throws IOException {
-        mara.write(FILES + "Team/budget.txt", "first");
-        mara.write(FILES + "Team/notes.txt", "first");
-        share(mara, "mara/Team/", "With", "jonas", "Rights", List.of("read", "change"));
+    void asks_who_changed_a_file_while_the_other_files_go_on() throws IOException {
+        sharedFolder("Team");
+        Path[] files = new Path[7];
+        for (int i = 0; i < files.length; i++) {  // more questions than uploads that run at once
+            files[i] = Files.writeString(folder.resolve("budget" + i + ".txt"), "by Mara");
+            if (i < 6) {
+                jonas.write(FILES + "Team/budget" + i + ".txt", "by Jonas");
+            }
+        }
         open(node.uri("/"), "Team");
-        jonas.write(FILES + "Team/budget.txt", "changed");
 
-        browser.choose("#upload-files", Files.writeString(folder.resolve("budget.txt"), "by Mara"),
-                Files.writeString(folder.resolve("notes.txt"), "second"));
+        browser.choose("#upload-files", files);
 
-        assertThat(awaitTray("2 files uploaded")).contains("Jonas changed it too: both kept", "budget (2).txt");
-        assertThat(mara.read(FILES + "Team/budget.txt")).isEqualTo("changed");
-        assertThat(mara.read(FILES + "Team/budget%20(2).txt")).isEqualTo("by Mara");
-        assertThat(mara.read(FILES + "Team/notes.txt")).isEqualTo("second");
-        assertThat(browser.violations()).isEmpty();
-        browser.screenshot("drive-both-kept");
+        browser.awaitText("Jonas Berg changed this file today at");
+        browser.await("the new file", () -> mara.status("GET", FILES + "Team/budget6.txt") == 200);
+        browser.assertFitsAndIsAccessible("drive-replace");
+        browser.tick("Do the same");
+        browser.click("Keep both");
+        assertThat(awaitTray("7 files uploaded")).contains("Both are kept", "budget5 (2).txt");
+        assertThat(mara.read(FILES + "Team/budget5.txt")).isEqualTo("by Jonas");
+        assertThat(mara.read(FILES + "Team/budget5%20(2).txt")).isEqualTo("by Mara");
+    }
+
+    @Test
+    void an_answer_holds_only_for_the_files_chosen_with_it() throws IOException {
+        Path[] files = {file("one.bin", 10, 1), file("two.bin", 10, 2)};
+        mara.write(FILES + "Twice/one.bin", "old");
+        mara.write(FILES + "Twice/two.bin", "old");
+        open(node.uri("/"), "Twice");
+        browser.choose("#upload-files", files);
+        browser.tick("Do the same");
+        browser.click("Skip");
+        awaitTray("2 files skipped");
+        browser.screenshot("drive-skipped");
+        assertThat(mara.read(FILES + "Twice/two.bin")).isEqualTo("old");
+
+        browser.choose("#upload-files", files);
+        browser.tick("Do the same");
+        browser.click("Replace");
+
+        awaitTray("2 files uploaded");
+        assertThat(mara.get(FILES + "Twice/one.bin").bytes()).isEqualTo(Files.readAllBytes(files[0]));
+        assertThat(mara.get(FILES + "Twice/two.bin").bytes()).isEqualTo(Files.readAllBytes(files[1]));
+    }
+
+    @Test
+    void replace_all_does_not_cover_a_change_after_the_question() throws IOException {
+        sharedFolder("Later");
+        mara.write(FILES + "Later/a.txt", "old");
+        mara.write(FILES + "Later/b.txt", "old");
+        open(node.uri("/"), "Later");
+        browser.choose("#upload-files", Files.writeString(folder.resolve("a.txt"), "by Mara"),
+                Files.writeString(folder.resolve("b.txt"), "by Mara"));
+        browser.await("two questions", () -> browser.text().split("Waiting for your answer", -1).length == 3);
+        jonas.write(FILES + "Later/b.txt", "by Jonas");
+
+        browser.tick("Do the same");
+        browser.click("Replace");
+
+        browser.awaitText("Jonas Berg changed this file in the meantime");
+        browser.awaitElement(By.cssSelector("dialog :focus")).sendKeys(Keys.ESCAPE);
+        assertThat(awaitTray("1 file uploaded")).contains("1 file skipped");
+        assertThat(mara.read(FILES + "Later/a.txt")).isEqualTo("by Mara");
+        assertThat(mara.read(FILES + "Later/b.txt")).isEqualTo("by Jonas");
+    }
+
+    @Test
+    void a_large_file_is_sent_after_the_question_and_only_once() throws IOException {
+        Path model = file("model.bin", 5_000_000, 6);
+        sharedFolder("Large");
+        mara.write(FILES + "Large/model.bin", "old");
+        AtomicLong sent = new AtomicLong();
+        try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
+            open(proxy.uri("/"), "Large");
+            proxy.inject((exchange, body) -> {
+                if (sent.addAndGet(body.length) == body.length && body.length > 0) {
+                    jonas.write(FILES + "Large/model.bin", "by Jonas");
+                }
+                return false;
+            });
+            browser.choose("#upload-files", model);
+            browser.awaitText("You changed this file");
+            assertThat(sent).hasValue(0);
+
+            browser.click("Replace");
+            browser.awaitText("Jonas Berg changed this file in the meantime");
+            browser.click("Keep both");
+
+            awaitTray("1 file uploaded");
+        }
+        assertThat(sent).hasValue(5_000_000);
+        assertThat(mara.read(FILES + "Large/model.bin")).isEqualTo("by Jonas");
+        assertThat(mara.get(FILES + "Large/model%20(2).bin").bytes()).isEqualTo(Files.readAllBytes(model));
+    }
+
+    @Test
+    void a_person_who_may_not_change_a_file_can_keep_both() throws IOException {
+        jonas.write(TestFiles.FILES + "jonas/Minutes/may.txt", "by Jonas");
+        share(jonas, "jonas/Minutes/", "With", "mara", "Rights", List.of("read", "add"));
+        browser.clearLogsAndOpen(node.uri("/drive/#files/jonas/Minutes/"));
+
+        browser.choose("#upload-files", Files.writeString(folder.resolve("may.txt"), "by Mara"));
+
+        browser.awaitText("You may not change it");
+        assertThat(browser.find("dialog .buttons").getText()).doesNotContain("Replace");
+        browser.click("Keep both");
+        awaitTray("Yours is “may (2).txt”");
+    }
+
+    @Test
+    void a_link_that_only_adds_tells_nothing_about_other_files() throws IOException {
+        mara.write(FILES + "Applications/letter.txt", "by another");
+        browser.clearLogsAndOpen(node.uri(createLink(mara, "mara/Applications/", "Rights", List.of("add"))));
+
+        browser.choose("#share-input", Files.writeString(folder.resolve("letter.txt"), "by a guest"));
+
+        browser.awaitState("done");
+        assertThat(browser.text()).doesNotContain("(2)", "already");
+        assertThat(mara.read(FILES + "Applications/letter.txt")).isEqualTo("by another");
+        assertThat(mara.read(FILES + "Applications/letter%20(2).txt")).isEqualTo("by a guest");
     }
 
     @Test
@@ -94,7 +201,9 @@ class DriveUploadsIT extends PageFixture {
 
         browser.choose("#upload-folder", album);
 
-        assertThat(awaitTray("2 files uploaded")).contains("a different file from you");
+        browser.awaitText("Replace “Album/edited.txt”?");
+        browser.click("Keep both");
+        awaitTray("2 files uploaded");
         assertThat(mara.read(FILES + "Again/Album/")).contains("edited (2).txt").doesNotContain("same (2)")
                 .as("the date of the local file").contains("1970-01-01T00:01:26.400Z");
     }
@@ -180,7 +289,7 @@ class DriveUploadsIT extends PageFixture {
 
             browser.choose("#upload-files", file("small.bin", 1_000, 1), file("large.bin", 4_500_000, 2));
 
-            assertThat(awaitTray("2 files uploaded")).doesNotContain("both kept");
+            assertThat(awaitTray("2 files uploaded")).doesNotContain("Both are kept");
         }
         assertThat(mara.read(FILES + "Lost/")).contains("small.bin", "large.bin")
                 .doesNotContain("(2)", "\"Version\":2");
@@ -223,6 +332,11 @@ class DriveUploadsIT extends PageFixture {
 
         awaitTray("1 file uploaded");
         assertThat(mara.read(FILES + "Full/Scans/page.txt")).isEqualTo("a page");
+    }
+
+    private static void sharedFolder(String name) {
+        mara.status("PUT", FILES + name + "/");
+        share(mara, "mara/" + name + "/", "With", "jonas", "Rights", List.of("read", "add", "change"));
     }
 
     /** Creates one of Mara's folders and opens it. */

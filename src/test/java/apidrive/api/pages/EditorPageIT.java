@@ -31,7 +31,7 @@ class EditorPageIT extends DrivePageFixture {
     }
 
     @Test
-    void a_change_from_elsewhere_stays_and_the_own_text_becomes_a_copy() {
+    void after_a_change_from_elsewhere_the_own_text_can_become_a_copy() {
         open("Both", "plan.md");
         share(mara, "mara/Both/", "With", "jonas", "Rights", List.of("read", "change"));
         act("plan.md", "Edit");
@@ -39,7 +39,9 @@ class EditorPageIT extends DrivePageFixture {
         jonas.write(FILES + "Both/plan.md", "his text");
 
         browser.click("Save");
-        browser.awaitText("jonas changed this file too");
+        browser.awaitText("changed this file in the meantime");
+        browser.click("Keep both");
+        browser.awaitText("Your text is saved as “plan (2).md”");
         browser.assertFitsAndIsAccessible("editor-conflict");
         browser.driver.executeScript("document.querySelector('textarea').focus()");
         typeAndSave("own ");
@@ -66,12 +68,18 @@ class EditorPageIT extends DrivePageFixture {
         jonas.write(files + "change.txt", "his text");
 
         browser.click("Save");
+        browser.awaitText("Replace “change.txt”?");
+        assertThat(browser.text()).doesNotContain("Keep both");
+        browser.click("Cancel");
         browser.click("Download my text");
 
         assertThat(browser.download("change.txt")).hasContent("my text");
         assertThat(jonas.read(files + "change.txt")).isEqualTo("his text");
+        browser.click("Save");
+        browser.click("Replace");
+        browser.awaitText("Saved");
+        assertThat(jonas.read(files + "change.txt")).isEqualTo("my text");
         browser.click("Close: editor");
-        browser.click("Discard");
     }
 
     @Test

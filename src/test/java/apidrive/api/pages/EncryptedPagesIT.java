@@ -67,6 +67,10 @@ class EncryptedPagesIT extends PageFixture {
         Path large = file("secret-large.bin", (4 << 20) + 1, 1);
         browser.choose("#upload-files", Files.writeString(folder.resolve("secret-draft.txt"), "secret-text"), large);
         browser.awaitText("1 folder · 2 files");
+        browser.choose("#upload-files", Files.writeString(folder.resolve("secret-draft.txt"), "secret-text again"));
+        browser.awaitText("You changed this file");
+        browser.click("Replace");
+        browser.awaitText("17 B");
         act("secret-draft.txt", "Rename");
         browser.type("name", "secret-letter", Keys.ENTER);
         act("secret-letter.txt", "Move");
@@ -79,7 +83,7 @@ class EncryptedPagesIT extends PageFixture {
         computer.ok(computer.encryption(PASSWORD, "unlock"));
         Path copy = folder.resolve("copy");
         computer.ok("sync", "drive:/", copy);
-        assertThat(copy.resolve("secret-folder/secret-letter.txt")).hasContent("secret-text");
+        assertThat(copy.resolve("secret-folder/secret-letter.txt")).hasContent("secret-text again");
         assertThat(Files.mismatch(copy.resolve("secret-large.bin"), large)).isEqualTo(-1);
         Path reply = file("secret-reply.bin", 3 * CHUNK + 1, 2);
         ImageIO.write(new BufferedImage(40, 30, BufferedImage.TYPE_INT_RGB), "png", copy.resolve("a.png").toFile());
