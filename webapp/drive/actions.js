@@ -15,7 +15,9 @@ import { openDetails } from './details.js';
 import { edit, mayEdit } from './editor/actions.js';
 import { saveDecrypted } from './encrypted.js';
 import { isFavourite, mayMark } from './favourites.js';
+import { lockAction } from './locking.js';
 import { isDeclined } from './mounts.js';
+import { programActions } from './office-programs.js';
 import { managesRestricted, mayRestrict, restrict, showMembers, unrestrict } from './restrict.js';
 import { openRewind } from './rewind/dialog.js';
 
@@ -52,6 +54,7 @@ export function actionsFor(selected, view) {
   const isOneDownload = items.every((item) => may('read', item) && isSame(parentOf(item), parentOf(first)));
   const save = isEncrypted(first) ? !items.some(isFolder) && saveEach : download; // only the server makes zips
   return offered([[
+    ...isOne ? programActions(first) : [],
     isOneDownload && save && { label: 'Download', icon: 'download', run: () => save(items) },
     isOne && mayShare(first) && { label: 'Share', icon: 'link', run: () => share(first) },
     isOne && mayRestrict(first)
@@ -61,6 +64,7 @@ export function actionsFor(selected, view) {
     && { label: 'Show in folder', icon: 'folder', isMenuOnly: true, run: () => location.assign(hashInParent(first)) },
   ], [
     isOne && mayEdit(first) && { label: 'Edit', icon: 'edit', isMenuOnly: true, run: () => edit(first) },
+    isOne && lockAction(first),
     isOne && allow('change') && { label: 'Rename', icon: 'pen', shortcut: 'F2', run: () => rename(first) },
     selected.every(mayMove) && { label: 'Move', icon: 'move', run: () => move(selected) },
     allow('read') && { label: 'Copy', icon: 'copy', run: () => copy(items) },

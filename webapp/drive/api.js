@@ -141,6 +141,7 @@ export const info = (file) => request('GET', file, { info: true });
  */
 export const currentFile = async (file) => ({
   ...file,
+  Lock: null,
   ...(await decryptEntries(file, [await info(file)], 'Name'))[0],
 });
 
@@ -209,6 +210,18 @@ export const restoreVersion = async (file, version) =>
  * @param {number} version
  */
 export const deleteVersion = (file, version) => request('DELETE', file, { version });
+
+/** @param {Place} file */
+export const lock = (file) => request('POST', file, { lock: true });
+
+/** @param {Place} file */
+export const unlock = (file) => request('POST', file, { unlock: true });
+
+/**
+ * Resolves with {Url, Expires, IsWritable}: a WebDAV address of this one file.
+ * @param {Place} file
+ */
+export const programAddress = (file) => request('POST', file, { address: true });
 
 /** @param {Place} item */
 export const trash = (item) => request('POST', item, { trash: true });

@@ -5,7 +5,8 @@ import { typeName } from '../shared/preview/kinds.js';
 import { badgeOf, isActive, isFolder, noteOf, subjectOf, termsOf } from '../shared/shares.js';
 import { copyWithFeedback } from '../shared/copy.js';
 import { el } from '../shared/dom.js';
-import { bytes, exactTime, plural, sentence } from '../shared/format.js';
+import { lockText } from '../shared/file-lock.js';
+import { bytes, dayAndTime, exactTime, plural, sentence } from '../shared/format.js';
 import { button, iconButton } from '../shared/forms.js';
 import { icon } from '../shared/icons.js';
 import { PUBLIC, account, contains, isOwn, isSame, locationOf, may, mayPurge, mayShare, titleOf } from './account.js';
@@ -81,6 +82,9 @@ async function draw(item) {
   const picture = may('read', item) && thumbnailUrl(item, PICTURE_SIZE);
   panel.replaceChildren(heading(item),
     el('div', {}, picture && el('img', { src: picture, alt: '', error: ({ target }) => target.remove() }),
+      item.Lock
+        && el('p', { class: 'notice' },
+          `${lockText(item.Lock)}. The lock ends ${dayAndTime(item.Lock.Expires)}, unless it is renewed.`),
       access(item), sections));
 }
 
@@ -112,7 +116,7 @@ function ownerOf(item, isShared) {
 }
 
 function versionList(file, all) {
-  const buttons = (version, isLocked) => [
+  const buttons = (version, isProtected) => [
     isEncrypted(file)
       ? iconButton('download', 'Download', `version ${version}`, () => saveDecrypted(file, version))
       : el('a', {
@@ -122,7 +126,7 @@ function versionList(file, all) {
         title: 'Download',
         'aria-label': `Download: version ${version}`,
       }, icon('download')),
-    isOwn(file) && mayPurge(file) && !isLocked
+    isOwn(file) && mayPurge(file) && !isProtected
     && iconButton('delete', 'Delete', `version ${version}`, () => deleteVersion(file, version)),
     may('change', file) && button('Restore', () => restoreVersion(file, version), '', `version ${version}`),
   ];
@@ -136,7 +140,7 @@ function versionList(file, all) {
             entry.SentBy && `sent by “${entry.SentBy}”`,
             bytes(entry.Size),
             index === 0 && 'current',
-            lockTerms(entry) && `locked ${lockTerms(entry)}`,
+            lockTerms(entry) && `protected ${lockTerms(entry)}`,
           ].filter(Boolean).join(' · '),
           ...index > 0 && may('read', file) ? buttons(entry.Version, lockTerms(entry)) : [])
       ), VERSIONS_SHOWN),

@@ -128,7 +128,16 @@ function rowId(entry) {
     rowWindow.isGrid,
     entry.upload
       ? Boolean(entry.stored)
-      : [entry.ModifiedAt, entry.ETag, entry.Size, entry.Name, entry.Id, isFavourite(entry), noteOf(entry, view)],
+      : [
+        entry.ModifiedAt,
+        entry.ETag,
+        entry.Size,
+        entry.Name,
+        entry.Id,
+        entry.Lock,
+        isFavourite(entry),
+        noteOf(entry, view),
+      ],
   ]);
 }
 

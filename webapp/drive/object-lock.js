@@ -2,7 +2,7 @@
 
 import { exactTime } from '../shared/format.js';
 
-/** Says for how long a version is locked, such as “until 5 Jan 2029, 10:00”; an empty text if it is not. */
+/** Says for how long a version is protected, such as “until 5 Jan 2029, 10:00”; an empty text if it is not. */
 export function lockTerms({ RetainUntil, HasLegalHold }) {
   return [
     Date.parse(RetainUntil) > Date.now() && `until ${exactTime(RetainUntil)}`,

@@ -2,6 +2,7 @@
 
 import { isFolder, tileOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
+import { holderOf, lockText } from '../shared/file-lock.js';
 import { bytes, date } from '../shared/format.js';
 import { button, iconButton } from '../shared/forms.js';
 import { icon } from '../shared/icons.js';
@@ -104,8 +105,12 @@ function nameCell(item, href, isGrid = false) {
       draggable: 'false',
       'aria-description': isFolder(item) && 'folder',
     }, item.Name), item.Passage && passage(item.Passage), isFavourite(item) && mark('star', 'Favourite'),
-    lockTerms(item) && mark('lock', `Locked ${lockTerms(item)}`));
+    lockTerms(item) && mark('shield', `Protected ${lockTerms(item)}`), item.Lock && lockSign(item.Lock));
 }
+
+const lockSign = (lock) =>
+  el('span', { class: 'lock-sign', role: 'img', title: lockText(lock), 'aria-label': lockText(lock) }, icon('lock'),
+    el('span', {}, `${holderOf(lock)} · ${date(lock.Since)}`));
 
 const mark = (picture, label) =>
   el('span', { class: `row-mark ${picture}-mark`, role: 'img', title: label, 'aria-label': label }, icon(picture));

@@ -1,6 +1,7 @@
 // Shows the previews of files over the whole page. The styles are in preview.css.
 
 import { el } from './dom.js';
+import { lockText } from './file-lock.js';
 import { bytes, count } from './format.js';
 import { icon } from './icons.js';
 import { preview } from './preview.js';
@@ -11,7 +12,7 @@ import { withQuery } from './preview/source.js';
 /**
  * Shows files[index], and calls `onMove` with each new index. `actionsFor` returns the further buttons of a file.
  * Returns {closed, close, reload}.
- * @param {{Name: string, Size: number, url: string, save?: () => unknown}[]} files
+ * @param {{Name: string, Size: number, url: string, Lock?: object, save?: () => unknown}[]} files
  * @param {number} index
  * @param {{onMove?: (index: number) => unknown, actionsFor?: (file: object) => Action[]}} [options]
  */
@@ -20,6 +21,7 @@ export function openViewer(files, index, { onMove, actionsFor = () => [] } = {})
   let stage = el('div');
   const name = el('h2', { id: 'viewer-name' });
   const about = el('small');
+  const lock = el('small', { class: 'viewer-note' });
   const actions = el('span');
   const download = el('a', {
     class: 'button only',
@@ -38,6 +40,7 @@ export function openViewer(files, index, { onMove, actionsFor = () => [] } = {})
     name.textContent = file.Name;
     about.textContent = bytes(file.Size)
       + (files.length > 1 ? ` · ${count(position + 1)} of ${count(files.length)}` : '');
+    lock.replaceChildren(...file.Lock ? [icon('lock'), lockText(file.Lock)] : []);
     download.href = file.save ? '#' : withQuery(file.url, 'download');
     download.download = file.Name;
     if ([stage, actions].some((part) => part.contains(document.activeElement))) {
@@ -64,7 +67,7 @@ export function openViewer(files, index, { onMove, actionsFor = () => [] } = {})
   const close = () => dialog.close();
   const closeButton = tool('remove', 'Close', close);
   const dialog = el('dialog', { class: 'viewer', 'aria-labelledby': name.id, keydown },
-    el('div', { class: 'viewer-bar' }, el('div', { 'aria-live': 'polite' }, name, about), actions,
+    el('div', { class: 'viewer-bar' }, el('div', { 'aria-live': 'polite' }, name, about, lock), actions,
       files.length > 1
         && el('span', { class: 'viewer-steps' }, tool('left', 'Previous file', () => move(-1)),
           tool('right', 'Next file', () => move(1))), download, closeButton), stage);

@@ -1,9 +1,11 @@
 // Edits a text file in a dialog over the whole page.
 
 import { el } from '../../shared/dom.js';
+import { isInTheWay, lockText } from '../../shared/file-lock.js';
 import { sentence } from '../../shared/format.js';
 import { button, iconButton, openDialog } from '../../shared/forms.js';
 import { helpFor } from '../../shared/help.js';
+import { icon } from '../../shared/icons.js';
 import { temporaryUrl } from '../../shared/preview/source.js';
 import { TextFile } from './text-file.js';
 
@@ -14,13 +16,14 @@ export class Editor {
   #lifetime = new AbortController();
   #name = el('h2');
   #status = el('small', { role: 'status' }, 'Loading …');
+  #lock = el('small', { class: 'viewer-note' });
   #notice = el('div', { class: 'notice', role: 'alert' });
   #saveButton = el('button', { type: 'button', class: 'button primary', hidden: true, click: () => this.#save() },
     'Save');
   // Some browsers send the text to their maker to check its spelling.
   #area = el('textarea', { 'aria-label': 'Text', spellcheck: 'false', hidden: true, input: () => this.#showState() });
   #dialog = el('dialog', { class: 'viewer editor', 'aria-label': 'Editor' },
-    el('div', { class: 'viewer-bar' }, el('div', {}, this.#name, this.#status), this.#saveButton,
+    el('div', { class: 'viewer-bar' }, el('div', {}, this.#name, this.#status, this.#lock), this.#saveButton,
       iconButton('remove', 'Close', 'editor', () => this.#closeOrAsk())), this.#notice, this.#area);
   closed = new Promise((resolve) => {
     this.#lifetime.signal.addEventListener('abort', resolve);
@@ -47,12 +50,17 @@ export class Editor {
   #show(file) {
     this.#file = file;
     this.#saveButton.hidden = false;
+    this.#notice.textContent = isInTheWay(file.lock)
+      ? 'While this file is locked, you cannot save changes to it.'
+      : '';
     Object.assign(this.#area, { value: file.text, hidden: false, selectionEnd: 0 }).focus();
     this.#showState();
   }
 
   #showState() {
-    this.#name.textContent = this.#file.name;
+    const { name, lock } = this.#file;
+    this.#name.textContent = name;
+    this.#lock.replaceChildren(...lock ? [icon('lock'), lockText(lock)] : []);
     this.#status.textContent = this.#isChanged ? 'Not saved yet' : 'Saved';
   }
 

@@ -1,5 +1,6 @@
 // Loads and saves the file of the editor. Saving is an upload, so it has the same condition, retries and encryption.
 
+import { isInTheWay } from '../../shared/file-lock.js';
 import { bytes } from '../../shared/format.js';
 import { exchange } from '../../shared/http.js';
 import { nameOf, urlOf } from '../../shared/shares.js';
@@ -54,6 +55,11 @@ export class TextFile {
     return nameOf(this.#file);
   }
 
+  /** The Lock that the file had when it was loaded, if any. */
+  get lock() {
+    return this.#file.Lock;
+  }
+
   /** Returns the File that saving this text would store. */
   encode(text) {
     return new File([encodeText(text, this.#format)], this.name, { type: this.#file.MediaType });
@@ -65,7 +71,8 @@ export class TextFile {
    */
   async save(text, onProgress) {
     const { Path, ETag } = this.#file;
-    const upload = new FileUpload({ file: this.encode(text), path: Path, tag: ETag }, targetOf(this.#file), onProgress);
+    const upload = new FileUpload({ file: this.encode(text), path: Path, tag: ETag }, targetOf(this.#file),
+      onProgress);
     const mayKeepBoth = may('add', parentOf(this.#file));
     const questions = new Questions({ mayKeepBoth, skipLabel: 'Cancel', me: account.name });
     const run = () =>
@@ -80,8 +87,9 @@ export class TextFile {
       });
     this.#upload = upload;
     await run();
+    const Lock = upload.path === Path && !isInTheWay(this.lock) ? this.lock : null;
     this.text = text;
-    this.#file = { ...this.#file, Path: upload.path, ETag: upload.storedTag };
+    this.#file = { ...this.#file, Path: upload.path, ETag: upload.storedTag, Lock };
   }
 
   cancelSave() {

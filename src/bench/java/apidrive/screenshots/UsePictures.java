@@ -78,7 +78,7 @@ record UsePictures(Page page, Stage stage) {
                             + " --object-lock-mode COMPLIANCE --object-lock-retain-until-date "
                             + LocalDate.now().plusDays(90));
             return page.open("jonas", "/drive/#files/jonas/records/").click("Actions: Lease.pdf")
-                    .click("Details and versions").see("locked until").size(1220, 760).window();
+                    .click("Details and versions").see("protected until").size(1220, 760).window();
         });
         pictures.put("use-s3-lifecycle", () -> {
             stage.terminal("aws s3 mb s3://logs", """

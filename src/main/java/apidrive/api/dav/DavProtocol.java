@@ -5,11 +5,11 @@ import static apidrive.common.problem.Problem.UNAUTHENTICATED;
 import java.io.IOException;
 import java.util.Optional;
 
-import apidrive.directory.people.credential.FileAddresses;
-import apidrive.directory.base.secret.TokenText;
 import apidrive.common.config.ProtocolName;
 import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.right.Caller;
+import apidrive.directory.base.secret.TokenText;
+import apidrive.directory.people.credential.FileAddresses;
 import apidrive.http.Answer;
 import apidrive.http.ProblemAnswers;
 import apidrive.http.auth.AuthHeaders;

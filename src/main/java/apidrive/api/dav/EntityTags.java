@@ -1,12 +1,12 @@
 package apidrive.api.dav;
 
 import java.util.Optional;
-
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import apidrive.directory.files.rows.Lock;
+
 import apidrive.common.wire.Digest;
 import apidrive.directory.files.log.FolderTotal;
+import apidrive.directory.files.rows.Lock;
 import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.protocols.dav.Resource;
 

@@ -12,8 +12,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
-
 import java.util.function.Consumer;
+
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.directory.base.path.FilePath;

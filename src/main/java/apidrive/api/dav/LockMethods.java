@@ -12,10 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import apidrive.directory.base.right.Caller;
-import apidrive.directory.features.lock.Locks;
 import apidrive.common.xml.XmlElement;
 import apidrive.directory.base.path.FilePath;
+import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.lock.Locks;
 import apidrive.directory.files.rows.Lock;
 import apidrive.directory.protocols.dav.Resource;
 import apidrive.http.Answer;

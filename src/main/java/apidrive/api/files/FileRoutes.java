@@ -7,9 +7,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-
 import java.util.function.Function;
-import apidrive.directory.base.path.FilePath;
+
 import apidrive.api.objects.UploadResource;
 import apidrive.common.gate.RequestClass;
 import apidrive.common.sql.Page;
@@ -17,6 +16,7 @@ import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Disposition;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
+import apidrive.directory.base.path.FilePath;
 import apidrive.directory.files.listing.Entry;
 import apidrive.directory.files.listing.Listing;
 import apidrive.directory.files.log.FolderTotal;

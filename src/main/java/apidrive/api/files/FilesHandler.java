@@ -6,12 +6,12 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import java.util.List;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;

@@ -1,12 +1,12 @@
 package apidrive.api.files;
 
-import apidrive.http.auth.Authenticator;
 import apidrive.api.dav.OneFile;
 import apidrive.common.wire.Document;
 import apidrive.directory.features.lock.Locks;
 import apidrive.directory.people.credential.FileAddresses;
 import apidrive.drive.Drive;
 import apidrive.http.Answer;
+import apidrive.http.auth.Authenticator;
 
 /**
  * Serves the requests with which a person begins and ends the work on a file: {@code lock}, {@code unlock} and

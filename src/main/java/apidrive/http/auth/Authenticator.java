@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-import java.util.Objects;
 import apidrive.common.config.PublicAccess;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;

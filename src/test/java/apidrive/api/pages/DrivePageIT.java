@@ -296,8 +296,8 @@ class DrivePageIT extends DrivePageFixture {
                        default_lock_mode = 'COMPLIANCE', default_lock_days = 30 WHERE key = 'Backups/'""");
         open("Backups", "log.txt");
         act("log.txt", "Details and versions");
-        browser.awaitText("locked until");
-        assertThat(browser.find(".lock-mark").getAccessibleName()).startsWith("Locked until");
+        browser.awaitText("protected until");
+        assertThat(browser.find(".shield-mark").getAccessibleName()).startsWith("Protected until");
 
         act("log.txt", "Delete");
 

@@ -4,8 +4,6 @@ import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 
 import java.util.Map;
 
-import com.google.common.primitives.Longs;
-import apidrive.http.form.Form;
 import apidrive.api.dav.OneFile;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
@@ -16,6 +14,8 @@ import apidrive.directory.people.credential.FileAddresses;
 import apidrive.directory.protocols.sync.PersonalTree;
 import apidrive.directory.protocols.sync.TreeEntry;
 import apidrive.http.Answer;
+import apidrive.http.form.Form;
+import com.google.common.primitives.Longs;
 
 /** Gives a phone the address from which its media player reads a file without a password. */
 public record StreamingRoutes(Database database, FileAddresses addresses) implements SyncRoutes {

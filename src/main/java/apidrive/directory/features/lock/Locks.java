@@ -3,6 +3,7 @@ package apidrive.directory.features.lock;
 import static apidrive.common.problem.Problem.FILE_EXISTS;
 import static apidrive.common.problem.Problem.FILE_LOCKED;
 import static apidrive.common.problem.Problem.FORBIDDEN;
+import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.PRECONDITION_FAILED;
 
 import java.sql.Connection;
@@ -11,11 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-
-import static apidrive.common.problem.Problem.MALFORMED;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import com.google.common.collect.Comparators;
+
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Sql;
 import apidrive.directory.base.path.FilePath;
@@ -32,7 +31,7 @@ import apidrive.directory.files.rows.Lock;
 import apidrive.directory.files.rows.LockRows;
 import apidrive.directory.files.version.Precondition;
 import apidrive.directory.files.version.VersionDraft;
-import apidrive.directory.files.version.WrittenVersion;
+import com.google.common.collect.Comparators;
 
 /**
  * Creates, refreshes and releases locks. Each method is one transaction, and throws FILE_NOT_FOUND and FORBIDDEN. A

@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-
 import java.util.function.Predicate;
+
 import apidrive.common.tree.Label;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
-import apidrive.directory.files.rows.LockRows;
 import apidrive.common.name.FileName;
 import apidrive.directory.base.path.EntryId;
 import apidrive.directory.base.path.FilePath;
@@ -18,6 +17,7 @@ import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.quota.Ledger;
 import apidrive.directory.files.rows.EntryRows;
 import apidrive.directory.files.rows.FileRows;
+import apidrive.directory.files.rows.LockRows;
 import apidrive.directory.files.rows.VersionRows;
 import apidrive.directory.files.version.FileStat;
 import apidrive.directory.files.version.FileVersion;

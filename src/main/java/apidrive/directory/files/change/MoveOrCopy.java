@@ -5,7 +5,6 @@ import static apidrive.common.problem.Problem.MALFORMED;
 import java.sql.SQLException;
 import java.util.Optional;
 
-import apidrive.directory.files.rows.LockRows;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Right;
 import apidrive.directory.files.log.EntryPath;
@@ -13,6 +12,7 @@ import apidrive.directory.files.log.Event;
 import apidrive.directory.files.lookup.FileLookup;
 import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.rows.EntryRows;
+import apidrive.directory.files.rows.LockRows;
 import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.files.version.Precondition;
 import apidrive.directory.files.version.VersionDraft;

@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import apidrive.directory.files.rows.LockRows;
-import apidrive.directory.files.rows.Lock;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
@@ -27,6 +25,8 @@ import apidrive.directory.files.lookup.PathState;
 import apidrive.directory.files.lookup.SharedLookups;
 import apidrive.directory.files.lookup.VisibleHistory;
 import apidrive.directory.files.rows.FileRows;
+import apidrive.directory.files.rows.Lock;
+import apidrive.directory.files.rows.LockRows;
 import apidrive.directory.files.version.FileVersion;
 
 /** Reads files and folders of the directory. Methods throw FILE_NOT_FOUND and FORBIDDEN. Thread-safe. */

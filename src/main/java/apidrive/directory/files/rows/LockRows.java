@@ -3,28 +3,28 @@ package apidrive.directory.files.rows;
 import static apidrive.common.problem.Problem.FILE_LOCKED;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import java.sql.ResultSet;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
-import java.util.Objects;
-import apidrive.directory.base.right.GroupRole;
-import apidrive.directory.base.right.Roles;
-import apidrive.directory.files.log.EntryPath;
-import apidrive.common.sql.Instants;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
+import apidrive.directory.base.right.GroupRole;
+import apidrive.directory.base.right.Roles;
+import apidrive.directory.files.log.EntryPath;
 
 /** Reads locks, and enforces them for all protocols. The calling method owns the transaction. */
 public final class LockRows {

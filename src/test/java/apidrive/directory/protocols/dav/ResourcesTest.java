@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 
 import apidrive.common.sql.PageLimit;
 import apidrive.directory.RowsOnly;

@@ -1,0 +1,55 @@
+// Locks and unlocks files, so that two people do not change one file at the same time.
+
+import { holderOf, lockText } from '../shared/file-lock.js';
+import { dayAndTime, sentence } from '../shared/format.js';
+import { confirmAction } from '../shared/forms.js';
+import { toast } from '../shared/toast.js';
+import { may } from './account.js';
+import * as api from './api.js';
+import { announceChange } from './changes.js';
+
+/**
+ * The entry of a file's menu that fits its lock, if any.
+ * @returns {import('./actions.js').Action | false}
+ */
+export function lockAction(file) {
+  const { Lock } = file;
+  if (!Lock) {
+    return file.Kind === 'file' && may('change', file)
+      && { label: 'Lock', icon: 'lock', isMenuOnly: true, run: () => report(file, lock(file)) };
+  }
+  return Lock.MayBreak && {
+    label: Lock.IsMine ? 'Unlock' : 'Break the lock',
+    icon: 'unlock',
+    isMenuOnly: true,
+    run: () => report(file, unlock(file)),
+  };
+}
+
+async function lock(file) {
+  const { Expires } = await api.lock(file);
+  toast(`“${file.Name}” is locked. Only you can change it, until you unlock it or until ${dayAndTime(Expires)}.`);
+}
+
+/** Asks first if unsaved work may depend on the lock. The list may show an earlier lock, so it is read again. */
+async function unlock(file) {
+  const { Lock } = await api.info(file);
+  const remove = async () => {
+    await api.unlock(file);
+    toast(`“${file.Name}” is unlocked.`);
+  };
+  if (!Lock || (Lock.IsMine && !Lock.ByProgram)) {
+    await remove();
+    return;
+  }
+  const label = Lock.IsMine ? 'Unlock' : 'Break the lock';
+  const risk = Lock.IsMine
+    ? 'Save and close it there first, if you can.'
+    : `Ask ${holderOf(Lock)} first, if you can: changes that are not saved yet may have to be saved as a copy.`;
+  confirmAction(`${label}${Lock.IsMine ? '' : ' of'} “${file.Name}”?`, `${lockText(Lock)}. ${risk}`, label,
+    () => remove().then(() => announceChange(file)));
+}
+
+function report(file, change) {
+  change.catch((failure) => toast(sentence(failure.message), { stays: true })).then(() => announceChange(file));
+}

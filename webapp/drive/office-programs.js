@@ -1,0 +1,82 @@
+// Opens a file in an office program on this device. The program reads and saves it through WebDAV, at an address for
+// this one file that needs no password.
+
+import { el } from '../shared/dom.js';
+import { isInTheWay, lockText } from '../shared/file-lock.js';
+import { dayAndTime, sentence } from '../shared/format.js';
+import { button, copyField, doneButton, form, openDialog, submit } from '../shared/forms.js';
+import { toast } from '../shared/toast.js';
+import { may } from './account.js';
+import { info, programAddress } from './api.js';
+import { isEncrypted } from './crypto/keyring.js';
+
+const PROGRAMS = [
+  { name: 'Word', scheme: 'ms-word', types: /\.(doc[xm]?|odt|rtf)$/i },
+  { name: 'Excel', scheme: 'ms-excel', types: /\.(xls[xmb]?|ods)$/i },
+  { name: 'PowerPoint', scheme: 'ms-powerpoint', types: /\.(pp[st][xm]?|odp)$/i },
+  {
+    name: 'LibreOffice',
+    scheme: 'vnd.libreoffice.command',
+    types: /\.(doc[xm]?|xls[xmb]?|pp[st][xm]?|od[tspg]|rtf|csv)$/i,
+  },
+];
+
+/**
+ * The entries of a file's menu. A program could not decrypt a file.
+ * @returns {import('./actions.js').Action[]}
+ */
+export const programActions = (file) =>
+  PROGRAMS.filter(({ types }) =>
+    file.Kind === 'file' && types.test(file.Name) && may('read', file) && !isEncrypted(file)
+  )
+    .map((program) => ({
+      label: `Open in ${program.name}`,
+      icon: 'screen',
+      isMenuOnly: true,
+      run: () =>
+        open(file, program)
+          .catch((failure) =>
+            toast(`“${file.Name}” could not be opened. ${sentence(failure.message)}`, { stays: true })
+          ),
+    }));
+
+async function open(file, program) {
+  const { Lock } = await info(file);
+  if (!isInTheWay(Lock)) {
+    await start(file, program, true);
+    return;
+  }
+  const dialog = openDialog(`“${file.Name}” is locked`);
+  dialog.show(
+    form([el('p', {}, `${lockText(Lock)}. You can read it, but not save changes to it.`)], [
+      button('Cancel', dialog.close),
+      submit('Open to read'),
+    ], async () => {
+      await start(file, program, false);
+      dialog.close();
+    }),
+  );
+}
+
+/** A page does not learn whether a program has started, so it always offers help. */
+async function start(file, program, wantsToEdit) {
+  const address = await programAddress(file);
+  const isEditing = wantsToEdit && address.IsWritable;
+  const link = el('a', { href: `${program.scheme}:${isEditing ? 'ofe' : 'ofv'}|u|${address.Url}`, hidden: true });
+  document.body.append(link);
+  link.click();
+  link.remove();
+  toast(`Opening “${file.Name}” in ${program.name}${isEditing ? '' : ', only to read'} …`, {
+    extra: button('Nothing opens?', () => showHelp(program, address), 'quiet'),
+  });
+}
+
+function showHelp({ name }, { Url, Expires }) {
+  const dialog = openDialog(`If ${name} does not open`);
+  dialog.show(el('p', {}, `${name} must be installed on this device. If your browser asks whether to open it, agree.`),
+    el('p', {}, `You can also start ${name} yourself, choose Open, and paste this address as the name of the file.`),
+    copyField('Address of the file', Url),
+    el('small', { class: 'soft' },
+      `It works without a password until ${dayAndTime(Expires)}, so keep it to yourself.`),
+    el('p', {}, 'Or lock the file, download it, and upload it again when you have changed it.'), doneButton(dialog));
+}
