@@ -29,10 +29,11 @@ CREATE TRIGGER note_change AFTER INSERT OR DELETE ON directory.lock
 ALTER TABLE directory.session
     DROP CONSTRAINT session_kind_check,
     ADD CONSTRAINT session_kind_check CHECK (kind IN ('browser', 'program', 'key', 'file')),
-    ADD COLUMN parent    uuid REFERENCES directory.session ON DELETE CASCADE,
-    ADD COLUMN file      bigint,
-    ADD COLUMN file_name text,
-    ADD COLUMN seen_tag  text;
+    ADD COLUMN parent     uuid REFERENCES directory.session ON DELETE CASCADE,
+    ADD COLUMN file       bigint,
+    ADD COLUMN file_name  text,
+    ADD COLUMN seen_tag   text,
+    ADD COLUMN lock_token uuid;
 
 CREATE INDEX session_by_parent ON directory.session (parent) WHERE parent IS NOT NULL;
 
@@ -43,3 +44,4 @@ COMMENT ON COLUMN directory.session.file IS 'Number of the only entry that the s
 COMMENT ON COLUMN directory.session.file_name IS 'Name of that file in the address; null for other kinds';
 COMMENT ON COLUMN directory.session.seen_tag IS
     'Hash of the bytes that the address has last read or written, and may replace; null: it cannot write';
+COMMENT ON COLUMN directory.session.lock_token IS 'First lock that the address has taken and not released; null: none';

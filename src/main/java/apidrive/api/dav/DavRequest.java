@@ -44,7 +44,7 @@ public final class DavRequest {
         this.http = http;
         this.urls = urls;
         this.path = path;
-        this.ifHeader = IfHeader.parse(header("If").map(EntityTags::withoutLocks).orElse(""), path, urls);
+        this.ifHeader = IfHeader.parse(header("If").orElse(""), path, urls);
         this.tree = new DavTree(queries, caller.withLockTokens(ifHeader.tokens()));
         this.drive = drives.of(tree.caller(), http);
     }
@@ -143,8 +143,7 @@ public final class DavRequest {
             return current -> Conditions.require(http, Optional.of(tag), Optional.empty());
         }
         return current -> {
-            Conditions.require(http, current.map(version -> EntityTags.asSent(version, header("If-Match").orElse(""))),
-                    current.map(FileVersion::storedAt));
+            Conditions.require(http, current.map(EntityTags::of), current.map(FileVersion::storedAt));
             ifCondition(target).require(current);
         };
     }

@@ -26,8 +26,8 @@ record LockMethods(Locks locks, FileMethods files) {
     /** The XML of the property {@code supportedlock} (RFC 4918 §15.10). */
     static final String SUPPORTED = "<d:supportedlock><d:lockentry>" + kind(true) + "</d:lockentry><d:lockentry>"
             + kind(false) + "</d:lockentry></d:supportedlock>";
+    static final String TOKEN_HEADER = "Lock-Token";
     private static final int MAX_OWNER_LENGTH = 1_024;
-    private static final String TOKEN_HEADER = "Lock-Token";
     private static final String TOKEN_SCHEME = "opaquelocktoken:";  // RFC 4918, appendix C
     private static final Pattern TOKEN = Pattern.compile("<?" + TOKEN_SCHEME
             + "(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})>?");

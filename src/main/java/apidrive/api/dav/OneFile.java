@@ -54,19 +54,36 @@ public record OneFile(DavMethods methods, FileAddresses addresses, Authenticator
             throw FORBIDDEN.because("this address can only " + (address.seenTag().isPresent() ? "read and save"
                     : "read") + " the file");
         }
-        if (method.equals("PROPFIND") && urls.requestText(http).isEmpty()) {  // programs look at the folder first
-            return Multistatus.answer(Multistatus.ofPropfind(http).folder(urls.href("")));
+        if (READING.contains(method) && urls.requestText(http).isEmpty()) {  // LibreOffice saves only if it exists
+            return method.equals("PROPFIND") ? Multistatus.answer(Multistatus.ofPropfind(http).folder(urls.href("")))
+                    : Answer.of(200);
         }
         return answer(methods.request(http, caller, urls, urls.requestPath(http)), address);
     }
 
     private Answer answer(DavRequest request, Address address) throws IOException {
         return switch (request.http().getMethod()) {
-            case "GET" -> methods.get(request, version -> addresses.markSeen(address, version));
+            case "GET" -> methods.get(request, version -> addresses.noteRead(address, version));
             case "PUT" -> methods.put(request, current -> requireSeen(current, address),
-                    version -> addresses.markSeen(address, version));
+                    version -> addresses.noteWritten(address, version));
+            case "LOCK" -> lock(request, address);
+            case "UNLOCK" -> unlock(request, address);
             default -> methods.answer(request);
         };
+    }
+
+    private Answer lock(DavRequest request, Address address) throws IOException {
+        Answer answer = methods.answer(request);
+        answer.header(LockMethods.TOKEN_HEADER).flatMap(LockMethods::token)
+                .ifPresent(token -> addresses.noteLocked(address, token));
+        return answer;
+    }
+
+    private Answer unlock(DavRequest request, Address address) throws IOException {
+        Answer answer = methods.answer(request);
+        request.header(LockMethods.TOKEN_HEADER).flatMap(LockMethods::token).filter(token -> answer.status() == 204)
+                .ifPresent(token -> addresses.noteUnlocked(address, token));
+        return answer;
     }
 
     private static FilePath requireName(String name, Address address, FilePath file) {

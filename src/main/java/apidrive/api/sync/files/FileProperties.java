@@ -67,24 +67,19 @@ public record FileProperties(Database database) implements PropertySource {
      * <p>The tag of a folder changes with the data fingerprint. After an upload, an app still has the folder's earlier
      * tag. If a restore brought that tag back, the app would find the loss only later, and take it for a deletion.
      * The tag also changes with the role in a group, because an app reads rights again only in changed folders.
-     *
-     * <p>The tag of a file changes with a lock that stops the app, which only then makes its copy read-only. The
-     * person's own lock changes nothing, because the app would take their unsent edits for a conflict.
      */
     static String entityTag(TreeEntry entry, PersonalTree tree) {
         String tag = EntityTags.find(entry.resource())
                 .orElseThrow(() -> FORBIDDEN.because("you may not list '" + entry.path() + "'"));
-        if (!entry.isFolder()) {
-            return entry.resource().shownLock().filter(lock -> !lock.isHeldBy(tree.caller()))
-                    .map(lock -> EntityTags.withLock(tag, lock)).orElse(tag);
-        }
-        return "\"" + Hashing.farmHashFingerprint64().hashString(tag + tree.dataFingerprint() + entry.kind(), UTF_8)
-                + "\"";
+        return !entry.isFolder() ? tag : "\"" + Hashing.farmHashFingerprint64()
+                .hashString(tag + tree.dataFingerprint() + entry.kind(), UTF_8) + "\"";
     }
 
     /**
      * The letters: S shared with the person, R may share, G read, D delete, N rename, V move, W write a file, C add a
      * file, K add a folder. An app undoes a local change that the letters do not allow.
+     *
+     * <p>A lock that stops the app takes away W. The app then makes its copy read-only, without downloading it again.
      */
     private static String permissions(TreeEntry entry, Caller caller) {
         Rights rights = entry.resource().rights();
@@ -92,10 +87,12 @@ public record FileProperties(Database database) implements PropertySource {
         boolean mayDelete = entry.mount().map(Mount::mayDecline).orElse(rights.has(Right.DELETE) && !isTop);
         boolean mayRename = entry.mount().map(Mount::mayMove).orElse(rights.has(Right.CHANGE) && !isTop);
         boolean mayMove = entry.mount().map(Mount::mayMove).orElse(mayRename && mayDelete && rights.has(Right.READ));
+        boolean mayWrite = rights.has(Right.CHANGE)
+                && entry.resource().shownLock().filter(lock -> !lock.isHeldBy(caller)).isEmpty();
         return letters("S", entry.kind() == MountTarget.Kind.SHARE) + letters("R", entry.mayShare(caller))
                 + letters("G", rights.has(Right.READ)) + letters("D", mayDelete) + letters("N", mayRename)
                 + letters("V", mayMove)
-                + (entry.isFolder() ? letters("CK", rights.has(Right.ADD)) : letters("W", rights.has(Right.CHANGE)));
+                + (entry.isFolder() ? letters("CK", rights.has(Right.ADD)) : letters("W", mayWrite));
     }
 
     private static String letters(String letters, boolean areGiven) {

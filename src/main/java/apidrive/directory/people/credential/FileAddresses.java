@@ -50,6 +50,12 @@ public record FileAddresses(Database database) {
               FROM directory.session JOIN directory.account USING (account)
              WHERE id = ? AND kind = 'file' AND ends_at > now() AND NOT is_disabled AND NOT is_paused""";
     private static final String SET_SEEN = "UPDATE directory.session SET seen_tag = ? WHERE id = ?";
+    private static final String SET_SEEN_UNLESS_LOCK_IS_LOST = SET_SEEN + " AND (lock_token IS NULL OR EXISTS ("
+            + "SELECT FROM directory.lock WHERE token = session.lock_token AND lock.ends_at > now()))";
+    private static final String SET_LOCK =
+            "UPDATE directory.session SET lock_token = ? WHERE id = ? AND lock_token IS NULL";
+    private static final String CLEAR_LOCK =
+            "UPDATE directory.session SET lock_token = NULL WHERE lock_token = ? AND id = ?";
 
     /** A new address. Its URL consists of the secret and the name. */
     public record Created(TokenText secret, String name, Instant endsAt, boolean isWritable) {
@@ -102,12 +108,33 @@ public record FileAddresses(Database database) {
                 .findFirst();
     }
 
-    /** Notes that the program at an address has this version, which its next write may therefore replace. */
-    public void markSeen(Address address, FileVersion version) {
+    /**
+     * Lets the next write of an address replace a version that it reads, unless the address has lost a lock. After a
+     * failed save, LibreOffice reads the file again without showing it to the person.
+     */
+    public void noteRead(Address address, FileVersion version) {
         String tag = version.object().tag();
         if (address.seenTag().filter(seen -> !seen.equals(tag)).isPresent()) {
-            database.update(SET_SEEN, tag, address.identity().requireSession());
+            update(SET_SEEN_UNLESS_LOCK_IS_LOST, tag, address);
         }
+    }
+
+    /** Lets the next write of an address replace the version that it has written. */
+    public void noteWritten(Address address, FileVersion version) {
+        update(SET_SEEN, version.object().tag(), address);
+    }
+
+    /** Notes a lock of the address. It counts as lost if it ends without {@link #noteUnlocked}. */
+    public void noteLocked(Address address, UUID token) {
+        update(SET_LOCK, token, address);
+    }
+
+    public void noteUnlocked(Address address, UUID token) {
+        update(CLEAR_LOCK, token, address);
+    }
+
+    private void update(String sql, Object value, Address address) {
+        database.update(sql, value, address.identity().requireSession());
     }
 
     private static Address address(ResultSet row) throws SQLException {

@@ -20,10 +20,13 @@ final class Calc {
     private final Writer commands;
     private final BufferedReader answers;
 
-    /** Starts it with a new profile in {@code home}. Skips the test unless Debian's packages are installed. */
+    /**
+     * Starts it with a new profile in {@code home}, and waits for it: two that start together as root can crash. Skips
+     * the test unless Debian's packages are installed.
+     */
     Calc(Path home) throws IOException {
         assumeTrue(Files.exists(Path.of("/usr/lib/python3/dist-packages/uno.py"))
-                && Files.exists(Path.of("/usr/bin/localc")), "libreoffice-calc or python3-uno is missing: see .ci/run");
+                && Files.exists(Path.of("/usr/bin/localc")), "libreoffice-calc or python3-uno is missing");
         ProcessBuilder python = new ProcessBuilder("/usr/bin/python3", "-c",
                 Resources.toString(Resources.getResource(Calc.class, "calc.py"), UTF_8), home.toString());
         python.environment().clear();
@@ -33,6 +36,7 @@ final class Calc {
         this.script = Programs.start(python);
         this.commands = script.outputWriter(UTF_8);
         this.answers = script.inputReader(UTF_8);
+        Objects.requireNonNull(answers.readLine(), "LibreOffice has not started");
     }
 
     /** Runs a command, and returns the dialogs that it has caused, followed by its result. */

@@ -1,6 +1,7 @@
 package apidrive.api.sync.files;
 
 import static apidrive.testing.TestFiles.FILES;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.wire.Document;
 import apidrive.http.FileUrl;
+import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,6 +52,7 @@ class FileAddressTest extends TwoPeople {
         String folder = address.substring(0, address.lastIndexOf('/') + 1);
         String secret = folder.split("/")[2];
 
+        assertThat(program.read(folder)).isEmpty();
         program.get(folder + "other").is(404);
         program.put(folder + "copy.xlsx", "x").is(404);
         assertThat(program.call("PROPFIND", folder, null, "Depth", "1").is(207).text()).doesNotContain("other");
@@ -74,6 +77,24 @@ class FileAddressTest extends TwoPeople {
 
         assertThat(program.read(address)).isEqualTo("Ada's work");
         program.put(address, "the work of both").is(204);
+    }
+
+    @Test
+    void what_it_reads_after_its_lock_was_broken_does_not_count() {
+        String address = address(bob.browser());
+        unlock(address, lock(address)).is(204);
+        ada.browser().write(url, "Ada's work");
+        String token = lock(address);
+        program.read(address);
+        program.put(address, "the work of both", "If", "(" + token + ")").is(204);
+
+        admin.post(url + "?unlock").is(204);
+        ada.browser().write(url, "more of Ada's work");
+        unlock(address, token).is(409);
+        unlock(address, lock(address)).is(204);
+        program.read(address);
+
+        program.put(address, "more of Bob's work").is(412);
     }
 
     @Test
@@ -132,6 +153,17 @@ class FileAddressTest extends TwoPeople {
 
     private String address(TestClient browser) {
         return path(browser.post(url + "?address").ok().text("Url").orElseThrow());
+    }
+
+    private String lock(String address) {
+        return program.call("LOCK", address, """
+                <lockinfo xmlns="DAV:"><lockscope><exclusive/></lockscope><locktype><write/></locktype></lockinfo>"""
+                .getBytes(UTF_8))
+                .is(200).header("Lock-Token");
+    }
+
+    private Reply unlock(String address, String token) {
+        return program.call("UNLOCK", address, null, "Lock-Token", token);
     }
 
     private void expireSessionsOfBob(String kind) {

@@ -101,19 +101,20 @@ class LocksTest extends TwoPeople {
     }
 
     @Test
-    void a_lock_changes_the_tags_of_the_apps_that_it_stops_and_no_others() {
-        List<String> free = tags(bob);
-        String own = ada.property(file, "d:getetag");
+    void a_lock_makes_the_apps_list_the_folders_again_and_tells_those_that_it_stops_not_to_write() {
+        List<String> free = folderTags(bob);
+        String tag = bob.property(file, "d:getetag");
 
-        assertThat(lockInApp(ada, "LOCK").text()).contains("getetag>" + own.replace("\"", "") + "<");
-        List<String> locked = tags(bob);
+        assertThat(lockInApp(ada, "LOCK").text()).contains("getetag>" + tag.replace("\"", "") + "<");
+        List<String> locked = folderTags(bob);
         assertThat(locked).doesNotContainAnyElementsOf(free);
-        assertThat(ada.property(file, "d:getetag")).isEqualTo(own);
+        assertThat(bob.property(file, "d:getetag")).isEqualTo(tag);
+        assertThat(bob.property(file, "oc:permissions")).doesNotContain("W");
+        assertThat(ada.property(file, "oc:permissions")).contains("W");
 
         lockInApp(ada, "UNLOCK").is(200);
-        assertThat(tags(bob)).doesNotContainAnyElementsOf(locked);
-        bob.files().put(file, "new", "If", "([" + locked.get(0) + "])", "If-Match", locked.get(0)).is(204);
-        bob.files().put(file, "newer", "If-Match", locked.get(0)).is(412);
+        assertThat(folderTags(bob)).doesNotContainAnyElementsOf(locked);
+        assertThat(bob.property(file, "oc:permissions")).contains("W");
     }
 
     @Test
@@ -174,7 +175,6 @@ class LocksTest extends TwoPeople {
 
         assertThat(bob.property("", "d:getetag")).isNotEqualTo(top);
         assertThat(bob.list("", "nc:lock")).containsEntry("own.xlsx", "1");
-        assertThat(bob.list("", "d:getetag")).containsEntry("own.xlsx", bob.property("own.xlsx", "d:getetag"));
     }
 
     @Test
@@ -209,9 +209,9 @@ class LocksTest extends TwoPeople {
         return app.browser().documented().get(url + "?info").ok().get("Lock", Document.class).orElseThrow();
     }
 
-    /** The tags of the file, and of the folders above it. */
-    private List<String> tags(SyncApp app) {
-        return List.of(file, teamFolder + "plans/", teamFolder, "").stream()
+    /** The tags of the folders above the file. */
+    private List<String> folderTags(SyncApp app) {
+        return List.of(teamFolder + "plans/", teamFolder, "").stream()
                 .map(path -> app.property(path, "d:getetag")).toList();
     }
 

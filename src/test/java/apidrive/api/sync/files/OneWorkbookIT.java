@@ -97,12 +97,13 @@ class OneWorkbookIT extends TwoPeople {
 
     @Test
     void libreoffice_does_not_save_over_what_was_written_after_its_lock_was_broken() throws IOException {
-        run(adasCalc, "open " + address(ada), "set A1 Ada");
+        run(adasCalc, "open " + address(ada), "set A1 Ada", "save", "set A2 unsaved");
         admin.post(url + "?unlock").is(204);
         upload(bob, tag()).is(200);
 
-        assertThat(adasCalc.run("save")).contains("failed");
-        assertThat(adasCalc.run("save")).contains("failed");
+        for (int attempt = 0; attempt < 4; attempt++) {  // it locks and reads the file again in between
+            assertThat(adasCalc.run("save")).contains("failed");
+        }
         run(adasCalc, "close");
         assertThat(bob.browser().read(url)).isEqualTo("from the browser");
     }
@@ -113,6 +114,9 @@ class OneWorkbookIT extends TwoPeople {
         Path copy = laptop.sync().resolve(file);
 
         run(adasCalc, "open " + address(ada));
+        laptop.sync();
+        assertThat(isWritable(copy)).isFalse();
+        run(adasCalc, "set A1 Ada", "save");
         laptop.sync();
         assertThat(isWritable(copy)).isFalse();
         run(adasCalc, "close");

@@ -16,6 +16,9 @@ from com.sun.star.beans import PropertyValue
 from com.sun.star.connection import NoConnectException
 from com.sun.star.task import XInteractionHandler
 
+# PyUNO 7.4 sets the attribute "args" on each question, and by default fails to.
+uno._uno_struct__setattr__ = Exception.__setattr__
+
 
 class Dialogs(unohelper.Base, XInteractionHandler):
     """Notes each dialog. It opens a locked file read-only, and cancels everything else."""
@@ -37,7 +40,7 @@ def options(**values):
     return tuple(PropertyValue(Name=name, Value=value) for name, value in values.items())
 
 
-def connect(pipe):
+def connect(office, pipe):
     local = uno.getComponentContext()
     resolver = local.ServiceManager.createInstanceWithContext("com.sun.star.bridge.UnoUrlResolver", local)
     for _ in range(1200):
@@ -45,6 +48,8 @@ def connect(pipe):
             context = resolver.resolve(f"uno:pipe,name={pipe};urp;StarOffice.ComponentContext")
             return context.ServiceManager.createInstanceWithContext("com.sun.star.frame.Desktop", context)
         except NoConnectException:
+            if office.poll() is not None:
+                break
             time.sleep(0.25)
     raise TimeoutError("LibreOffice has not started")
 
@@ -55,11 +60,21 @@ class Calc:
         self.dialogs = Dialogs()
         self.book = None
 
+    def run(self, command, *arguments):
+        self.dialogs.shown.clear()
+        try:
+            result = getattr(self, command.replace("-", "_"))(*arguments) or "done"
+        except uno.getClass("com.sun.star.uno.Exception") as error:
+            result = "failed: " + " ".join(error.Message.split())
+        return " ".join([*self.dialogs.shown, result])
+
     def new(self):
         return self.open("private:factory/scalc")
 
     def open(self, url):
         self.book = self.desktop.loadComponentFromURL(url, "_blank", 0, options(InteractionHandler=self.dialogs))
+        if self.book is None:
+            return "not opened"
         return "read-only" if self.book.isReadonly() else "writable"
 
     def get(self, cell):
@@ -83,17 +98,14 @@ def main():
     office = subprocess.Popen(["soffice", "--headless", "--norestore", f"--accept=pipe,name={pipe};urp;",
                                "-env:UserInstallation=" + pathlib.Path(sys.argv[1]).as_uri()],
                               stdin=subprocess.DEVNULL, stdout=sys.stderr)
-    calc = Calc(connect(pipe))
-    for line in sys.stdin:
-        command, *arguments = line.split()
-        try:
-            result = getattr(calc, command.replace("-", "_"))(*arguments) or "done"
-        except uno.getClass("com.sun.star.uno.Exception") as error:
-            result = "failed: " + " ".join(error.Message.split())
-        print(*calc.dialogs.shown, result, flush=True)
-        calc.dialogs.shown.clear()
-    calc.desktop.terminate()
-    office.wait(60)
+    calc = Calc(connect(office, pipe))
+    try:
+        print("started", flush=True)
+        for line in sys.stdin:
+            print(calc.run(*line.split()), flush=True)
+    finally:
+        calc.desktop.terminate()
+        office.wait(60)
 
 
 main()
