@@ -84,7 +84,7 @@ async function draw(item) {
     el('div', {}, picture && el('img', { src: picture, alt: '', error: ({ target }) => target.remove() }),
       item.Lock
         && el('p', { class: 'notice' },
-          `${lockText(item.Lock)}. The lock ends ${dayAndTime(item.Lock.Expires)}, unless it is renewed.`),
+          `${lockText(item.Lock)}. The lock lasts until ${dayAndTime(item.Lock.Expires)}, unless it is renewed.`),
       access(item), sections));
 }
 

@@ -26,8 +26,12 @@ export function lockAction(file) {
   };
 }
 
+/** The server's refusal gives its time in UTC, so the page describes the other lock itself. */
 async function lock(file) {
-  const { Expires } = await api.lock(file);
+  const { Expires } = await api.lock(file).catch(async (failure) => {
+    const { Lock } = failure.status === 423 ? await api.info(file) : { Lock: null };
+    throw Lock ? new Error(`You cannot lock “${file.Name}”. ${lockText(Lock)}.`) : failure;
+  });
   toast(`“${file.Name}” is locked. Only you can change it, until you unlock it or until ${dayAndTime(Expires)}.`);
 }
 
@@ -46,7 +50,7 @@ async function unlock(file) {
   const risk = Lock.IsMine
     ? 'Save and close it there first, if you can.'
     : `Ask ${holderOf(Lock)} first, if you can: changes that are not saved yet may have to be saved as a copy.`;
-  confirmAction(`${label}${Lock.IsMine ? '' : ' of'} “${file.Name}”?`, `${lockText(Lock)}. ${risk}`, label,
+  confirmAction(`${label}${Lock.IsMine ? '' : ' on'} “${file.Name}”?`, `${lockText(Lock)}. ${risk}`, label,
     () => remove().then(() => announceChange(file)));
 }
 

@@ -11,11 +11,12 @@ import { undoLast } from '../shared/toast.js';
 import { account, isSame, loadAccount, may } from './account.js';
 import { currentAddress, goToSignIn, keyInParent, parentOf } from './address.js';
 import { closeDetails, updateDetails } from './details.js';
+import { updateEditor } from './editor/actions.js';
 import { follow } from './follow.js';
 import { setUpFrame, showFrame } from './frame.js';
 import { focusList, keepScrollPosition, reveal, runShortcut, selectAll, selectKey, showList,
   showUploads } from './list.js';
-import { closeFile, openFile } from './open-file.js';
+import { closeFile, openFile, updateViewer } from './open-file.js';
 import { resumeRewind } from './rewind/progress.js';
 import { takeUndoRequest, undoHere } from './rewind/undo.js';
 import { showSearchControls } from './search/controls.js';
@@ -121,6 +122,10 @@ function show(next, { isRefresh = false } = {}) {
   showSearchControls(view);
   updateDetails(view.items, isRefresh);
   showList(view, uploadRows());
+  if (view.folder) { // only the list of a folder has locks
+    updateViewer(view.items);
+    updateEditor(view.items);
+  }
   if (previous && !isRefresh && document.activeElement === document.body) {
     focusList();
   }

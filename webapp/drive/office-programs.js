@@ -67,16 +67,17 @@ async function start(file, program, wantsToEdit) {
   link.click();
   link.remove();
   toast(`Opening “${file.Name}” in ${program.name}${isEditing ? '' : ', only to read'} …`, {
-    extra: button('Nothing opens?', () => showHelp(program, address), 'quiet'),
+    extra: button('Nothing opens?', () => showHelp(program, address, isEditing), 'quiet long'),
   });
 }
 
-function showHelp({ name }, { Url, Expires }) {
+function showHelp({ name }, { Url, Expires }, isEditing) {
   const dialog = openDialog(`If ${name} does not open`);
   dialog.show(el('p', {}, `${name} must be installed on this device. If your browser asks whether to open it, agree.`),
     el('p', {}, `You can also start ${name} yourself, choose Open, and paste this address as the name of the file.`),
     copyField('Address of the file', Url),
     el('small', { class: 'soft' },
       `It works without a password until ${dayAndTime(Expires)}, so keep it to yourself.`),
-    el('p', {}, 'Or lock the file, download it, and upload it again when you have changed it.'), doneButton(dialog));
+    isEditing && el('p', {}, 'Or lock the file, download it, and upload it again when you have changed it.'),
+    doneButton(dialog));
 }

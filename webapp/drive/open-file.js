@@ -12,6 +12,16 @@ import { viewable } from './encrypted.js';
 import { listedItems, reveal } from './list.js';
 
 let viewer = null;
+let sources = []; // the files of the viewer
+
+/** Shows the locks that the files of the viewer have among the `items` of their folder. */
+export function updateViewer(items) {
+  if (viewer) {
+    const locks = new Map(items.map(({ key, Lock }) => [key, Lock]));
+    sources.forEach((file) => Object.assign(file, { Lock: locks.get(file.key) }));
+    viewer.showLock();
+  }
+}
 
 export function closeFile() {
   viewer?.close();
@@ -28,7 +38,7 @@ export async function openFile(key, cameFromList) {
     toast('This file is no longer here. It may have been renamed, moved or deleted.', { stays: true });
     return;
   }
-  const sources = files.map((file) => (isEncrypted(file) ? viewable(file) : { ...file, url: fileUrl(file, {}) }));
+  sources = files.map((file) => (isEncrypted(file) ? viewable(file) : { ...file, url: fileUrl(file, {}) }));
   const opened = openViewer(sources, index, {
     actionsFor,
     onMove: (next) => {

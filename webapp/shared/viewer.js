@@ -1,6 +1,6 @@
 // Shows the previews of files over the whole page. The styles are in preview.css.
 
-import { el } from './dom.js';
+import { el, replaceIfChanged } from './dom.js';
 import { lockText } from './file-lock.js';
 import { bytes, count } from './format.js';
 import { icon } from './icons.js';
@@ -11,7 +11,7 @@ import { withQuery } from './preview/source.js';
 
 /**
  * Shows files[index], and calls `onMove` with each new index. `actionsFor` returns the further buttons of a file.
- * Returns {closed, close, reload}.
+ * Returns {closed, close, reload, showLock}; the last shows a changed Lock, and leaves the preview as it is.
  * @param {{Name: string, Size: number, url: string, Lock?: object, save?: () => unknown}[]} files
  * @param {number} index
  * @param {{onMove?: (index: number) => unknown, actionsFor?: (file: object) => Action[]}} [options]
@@ -21,7 +21,7 @@ export function openViewer(files, index, { onMove, actionsFor = () => [] } = {})
   let stage = el('div');
   const name = el('h2', { id: 'viewer-name' });
   const about = el('small');
-  const lock = el('small', { class: 'viewer-note' });
+  const lock = el('p', { class: 'viewer-note', role: 'status' });
   const actions = el('span');
   const download = el('a', {
     class: 'button only',
@@ -34,13 +34,17 @@ export function openViewer(files, index, { onMove, actionsFor = () => [] } = {})
       }
     },
   }, icon('download'));
+  const showLock = () => {
+    const { Lock } = files[position];
+    replaceIfChanged(lock, Lock && [icon('lock'), lockText(Lock)]);
+  };
   const show = async () => {
     const file = files[position];
     const own = el('div', { class: 'viewer-stage' }, el('p', { class: 'no-preview' }, 'Loading …'));
     name.textContent = file.Name;
     about.textContent = bytes(file.Size)
       + (files.length > 1 ? ` · ${count(position + 1)} of ${count(files.length)}` : '');
-    lock.replaceChildren(...file.Lock ? [icon('lock'), lockText(file.Lock)] : []);
+    showLock();
     download.href = file.save ? '#' : withQuery(file.url, 'download');
     download.download = file.Name;
     if ([stage, actions].some((part) => part.contains(document.activeElement))) {
@@ -67,10 +71,10 @@ export function openViewer(files, index, { onMove, actionsFor = () => [] } = {})
   const close = () => dialog.close();
   const closeButton = tool('remove', 'Close', close);
   const dialog = el('dialog', { class: 'viewer', 'aria-labelledby': name.id, keydown },
-    el('div', { class: 'viewer-bar' }, el('div', { 'aria-live': 'polite' }, name, about, lock), actions,
+    el('div', { class: 'viewer-bar' }, el('div', { 'aria-live': 'polite' }, name, about), actions,
       files.length > 1
         && el('span', { class: 'viewer-steps' }, tool('left', 'Previous file', () => move(-1)),
-          tool('right', 'Next file', () => move(1))), download, closeButton), stage);
+          tool('right', 'Next file', () => move(1))), download, closeButton), lock, stage);
   const closed = new Promise((resolve) => {
     dialog.addEventListener('close', resolve);
   }).then(() => dialog.remove());
@@ -78,7 +82,7 @@ export function openViewer(files, index, { onMove, actionsFor = () => [] } = {})
   show();
   document.body.append(dialog);
   dialog.showModal();
-  return { closed, close, reload: show };
+  return { closed, close, reload: show, showLock };
 }
 
 const tool = (picture, label, click) =>

@@ -9,15 +9,22 @@ import { askName } from '../name-dialog.js';
 import { Editor } from './editor.js';
 import { createEmpty } from './text-file.js';
 
+let editor = null;
+
 export const mayEdit = (item) =>
   item.Kind === 'file' && !item.at && isText(item) && may('read', item)
   && may('change', item);
 
 /** Opens the editor, or says why the file cannot be edited. Resolves when that dialog is closed. */
 export async function edit(item) {
-  await new Editor(item).closed;
+  editor = new Editor(item);
+  await editor.closed;
+  editor = null;
   announceChange(item);
 }
+
+/** Shows the lock that the file of the editor has among the `items` of its folder. */
+export const updateEditor = (items) => editor?.updateLock(items);
 
 /** Asks for a name, creates an empty file, and opens the editor. */
 export async function createTextFile(folder) {

@@ -1,11 +1,10 @@
 // Edits a text file in a dialog over the whole page.
 
-import { el } from '../../shared/dom.js';
+import { el, replaceIfChanged } from '../../shared/dom.js';
 import { isInTheWay, lockText } from '../../shared/file-lock.js';
 import { sentence } from '../../shared/format.js';
 import { button, iconButton, openDialog } from '../../shared/forms.js';
 import { helpFor } from '../../shared/help.js';
-import { icon } from '../../shared/icons.js';
 import { temporaryUrl } from '../../shared/preview/source.js';
 import { TextFile } from './text-file.js';
 
@@ -16,15 +15,15 @@ export class Editor {
   #lifetime = new AbortController();
   #name = el('h2');
   #status = el('small', { role: 'status' }, 'Loading …');
-  #lock = el('small', { class: 'viewer-note' });
+  #lockNotice = el('div', { class: 'notice', role: 'status' });
   #notice = el('div', { class: 'notice', role: 'alert' });
   #saveButton = el('button', { type: 'button', class: 'button primary', hidden: true, click: () => this.#save() },
     'Save');
   // Some browsers send the text to their maker to check its spelling.
   #area = el('textarea', { 'aria-label': 'Text', spellcheck: 'false', hidden: true, input: () => this.#showState() });
   #dialog = el('dialog', { class: 'viewer editor', 'aria-label': 'Editor' },
-    el('div', { class: 'viewer-bar' }, el('div', {}, this.#name, this.#status, this.#lock), this.#saveButton,
-      iconButton('remove', 'Close', 'editor', () => this.#closeOrAsk())), this.#notice, this.#area);
+    el('div', { class: 'viewer-bar' }, el('div', {}, this.#name, this.#status), this.#saveButton,
+      iconButton('remove', 'Close', 'editor', () => this.#closeOrAsk())), this.#lockNotice, this.#notice, this.#area);
   closed = new Promise((resolve) => {
     this.#lifetime.signal.addEventListener('abort', resolve);
   });
@@ -47,21 +46,31 @@ export class Editor {
     return this.#file !== null && this.#area.value !== this.#file.text;
   }
 
+  /** Shows the lock that the file has among the `items` of its folder. */
+  updateLock(items) {
+    if (this.#file) {
+      this.#file.updateLock(items);
+      this.#showLock();
+    }
+  }
+
   #show(file) {
     this.#file = file;
     this.#saveButton.hidden = false;
-    this.#notice.textContent = isInTheWay(file.lock)
-      ? 'While this file is locked, you cannot save changes to it.'
-      : '';
     Object.assign(this.#area, { value: file.text, hidden: false, selectionEnd: 0 }).focus();
     this.#showState();
   }
 
   #showState() {
-    const { name, lock } = this.#file;
-    this.#name.textContent = name;
-    this.#lock.replaceChildren(...lock ? [icon('lock'), lockText(lock)] : []);
+    this.#name.textContent = this.#file.name;
     this.#status.textContent = this.#isChanged ? 'Not saved yet' : 'Saved';
+    this.#showLock();
+  }
+
+  #showLock() {
+    const { lock } = this.#file;
+    replaceIfChanged(this.#lockNotice,
+      lock && `${lockText(lock)}.${isInTheWay(lock) ? ' Until it is unlocked, you cannot save changes.' : ''}`);
   }
 
   #handleKey(event) {

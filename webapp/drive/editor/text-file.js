@@ -6,7 +6,7 @@ import { exchange } from '../../shared/http.js';
 import { nameOf, urlOf } from '../../shared/shares.js';
 import { Questions } from '../../shared/transfer/conflict.js';
 import { Conflict, FileUpload } from '../../shared/transfer/file-upload.js';
-import { account, may } from '../account.js';
+import { account, isSame, may } from '../account.js';
 import { parentOf } from '../address.js';
 import { currentFile, fileUrl } from '../api.js';
 import { isEncrypted } from '../crypto/keyring.js';
@@ -55,9 +55,14 @@ export class TextFile {
     return nameOf(this.#file);
   }
 
-  /** The Lock that the file had when it was loaded, if any. */
+  /** The last known Lock of the file, if any. */
   get lock() {
     return this.#file.Lock;
+  }
+
+  /** Takes the Lock from the file's entry among `items`, if it has one there. */
+  updateLock(items) {
+    this.#file.Lock = (items.find((item) => isSame(item, this.#file)) ?? this.#file).Lock;
   }
 
   /** Returns the File that saving this text would store. */

@@ -66,13 +66,13 @@ function pageField(pages) {
     focus: ({ target }) => target.select(),
     change: go,
   });
+  let width = 0;
   frame.addEventListener('scroll', () => {
-    if (frame.scrollTop !== jumpedTo) {
+    if (frame.scrollTop !== jumpedTo && frame.offsetWidth === width) { // a new width scrolls too
       jumpedTo = null;
       input.value = String(pages.current);
     }
   });
-  let width = 0;
   new ResizeObserver(() => {
     if (width > 0 && frame.offsetWidth > 0 && frame.offsetWidth !== width) {
       go(); // a phone was turned, and the pages have other heights

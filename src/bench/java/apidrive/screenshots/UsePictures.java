@@ -98,6 +98,10 @@ record UsePictures(Page page, Stage stage) {
     }
 
     void addChanges(Map<String, Callable<byte[]>> pictures) {
+        pictures.put("use-together", () -> offers().click("Actions: Prices.xlsx").see("Open in Excel").size(1100, 720)
+                .window());
+        pictures.put("use-together-locked", () -> offers().click("Actions: Contract.docx").click("Open in Word")
+                .see("Locked by Jonas Weber").dialog());
         pictures.put("use-alert", this::alert);
         pictures.put("use-collect", this::collect);
         pictures.put("use-rewind", this::rewind);
@@ -106,6 +110,15 @@ record UsePictures(Page page, Stage stage) {
 
     private Page files() {
         return page.open("mara", "/drive/").see("Spring launch.md", "1 link");
+    }
+
+    /** Opens a folder with office files, of which Jonas has locked one. */
+    private Page offers() throws IOException {
+        TestClient jonas = stage.as("jonas").under("/api/drive/files/marketing/Offers/");
+        jonas.put("Contract.docx", new byte[48_000]);
+        jonas.put("Prices.xlsx", new byte[21_000]);
+        jonas.post("Contract.docx?lock").ok();
+        return page.open("mara", "/drive/#files/marketing/Offers/").see("Jonas Weber ·");
     }
 
     private Page account(String view) {

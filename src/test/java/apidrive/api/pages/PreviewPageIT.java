@@ -124,7 +124,7 @@ class PreviewPageIT extends DrivePageFixture {
                 <table:table table:name='Costs'><table:table-row table:number-rows-repeated='12'>
                 <table:table-cell table:number-columns-repeated='9'><text:p>Roof</text:p></table:table-cell>
                 </table:table-row></table:table>""");
-        String isDrawn = "document.querySelector('.file-preview canvas')";
+        String isDrawn = "Boolean(document.querySelector('.file-preview canvas')?.textContent)";
         view("costs.ods", workbook);
         browser.screenshot("preview-preparing");
         awaitScript(isDrawn);

@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import java.util.Map;
 
 import apidrive.api.dav.OneFile;
+import apidrive.api.sync.FileIds;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
 import apidrive.api.sync.ocs.Ocs;
@@ -28,7 +29,7 @@ public record StreamingRoutes(Database database, FileAddresses addresses) implem
         call.requireMethod("POST");
         PersonalTree tree = new PersonalTree(database, call.caller());
         TreeEntry file = Form.read(call.http()).text("fileId").or(() -> Form.query(call.http()).text("fileId"))
-                .map(Longs::tryParse).flatMap(tree::findById)
+                .map(FileIds::withoutDrive).map(Longs::tryParse).flatMap(tree::findById)
                 .orElseThrow(() -> FILE_NOT_FOUND.because("there is no file with this fileId"));
         FileAddresses.Created address = addresses.create(file.resource().path(), tree.caller(), false);
         return Ocs.ok(new Document().with("url", OneFile.url(call.driveUrl(), address)), call.http());

@@ -80,6 +80,20 @@ class PdfViewerIT extends DocumentPageFixture {
     }
 
     @Test
+    void another_width_keeps_the_page() {
+        browser.type("pdf-page", Keys.chord(Keys.CONTROL, "a"), "7", Keys.ENTER);
+        String isOnPage = "document.elementFromPoint(innerWidth / 2, 300).textContent.startsWith('Chapter 7')";
+        awaitScript(isOnPage);
+
+        for (int width : new int[] {390, 1280}) {
+            browser.size(width, 900);
+
+            awaitScript("innerWidth === " + width + " && " + isOnPage);
+            awaitPage(7);
+        }
+    }
+
+    @Test
     void finds_words_across_lines_whatever_their_case_and_accents() {
         new Actions(browser.driver).keyDown(Keys.CONTROL).sendKeys("f").keyUp(Keys.CONTROL).sendKeys("cafe TERRACE")
                 .perform();
@@ -87,13 +101,12 @@ class PdfViewerIT extends DocumentPageFixture {
         awaitCount("1 of 3");
         awaitPage(4);
         awaitScript(IS_ON_TEXT);
-        browser.assertFitsAndIsAccessible("pdf-search");
-        awaitPage(4);
         browser.click("Next: match");
         awaitPage(8);
         browser.type("pdf-search", Keys.chord(Keys.SHIFT, Keys.ENTER, Keys.ENTER));
         awaitCount("3 of 3");
         awaitPage(PAGES);
+        browser.assertFitsAndIsAccessible("pdf-search");  // a screenshot scrolls to the first page
         browser.type("pdf-search", "s");
         awaitCount("Not found");
         assertThat(browser.driver.findElements(By.tagName("mark"))).isEmpty();
@@ -114,7 +127,6 @@ class PdfViewerIT extends DocumentPageFixture {
                 + "(document.querySelector('.is-current').parentElement.querySelector('canvas') ?? {})");
         awaitScript(IS_ON_TEXT);
         awaitPage(8);
-        browser.screenshot("pdf-rotated");
     }
 
     @Test
