@@ -25,6 +25,11 @@ COMMENT ON FUNCTION directory.note_changed_lock() IS
 CREATE TRIGGER note_change AFTER INSERT OR DELETE ON directory.lock
     FOR EACH ROW EXECUTE FUNCTION directory.note_changed_lock();
 
+ALTER TABLE directory.rewind ADD COLUMN may_break_locks boolean NOT NULL DEFAULT true;
+
+COMMENT ON COLUMN directory.rewind.may_break_locks IS
+    'Whether the one who began it may end the locks of others; false: it leaves their files alone';
+
 -- The address of one file is a session, so it ends whenever the sessions of its account do.
 ALTER TABLE directory.session
     DROP CONSTRAINT session_kind_check,

@@ -15,9 +15,9 @@ import apidrive.directory.files.version.FileVersion;
 import apidrive.directory.people.credential.FileAddresses;
 import apidrive.directory.people.credential.FileAddresses.Address;
 import apidrive.http.Answer;
-import apidrive.http.FileUrl;
 import apidrive.http.RequestPath;
 import apidrive.http.auth.Authenticator;
+import com.google.common.net.UrlEscapers;
 import jakarta.servlet.http.HttpServletRequest;
 
 /**
@@ -29,9 +29,13 @@ public record OneFile(DavMethods methods, FileAddresses addresses, Authenticator
     private static final Set<String> READING = Set.of("GET", "HEAD", "PROPFIND");
     private static final Set<String> WRITING = Set.of("PUT", "PROPPATCH", "LOCK", "UNLOCK");
 
-    /** Returns the URL of an address. {@code drive} is that of the drive, without a slash at its end. */
+    /**
+     * Returns the URL of an address. {@code drive} is that of the drive, without a slash at its end. LibreOffice loses
+     * the token of its lock if signs such as brackets are escaped. A plain semicolon would begin a parameter.
+     */
     public static String url(String drive, FileAddresses.Created address) {
-        return drive + DavUrls.PREFIX + "/" + address.secret().text() + "/" + FileUrl.encoded(address.name());
+        String name = UrlEscapers.urlPathSegmentEscaper().escape(address.name()).replace(";", "%3B");
+        return drive + DavUrls.PREFIX + "/" + address.secret().text() + "/" + name;
     }
 
     /** Returns the secret in the path of a request; empty if its first name is none, but that of a space. */
@@ -46,7 +50,8 @@ public record OneFile(DavMethods methods, FileAddresses addresses, Authenticator
         Address address = addresses.find(secret).orElseThrow(() -> FORBIDDEN.because("this address has ended; save "
                 + "your changes on your computer, and open the file from the browser again"));
         Caller caller = authenticator.caller(http, Optional.of(address.identity()), Optional.empty());
-        FilePath file = addresses.path(address).orElseThrow(() -> FILE_NOT_FOUND.because("the file was deleted"));
+        FilePath file = addresses.path(address, caller)
+                .orElseThrow(() -> FILE_NOT_FOUND.because("the file was deleted, or you no longer have access to it"));
         DavUrls urls = new DavUrls(http.getContextPath() + DavUrls.PREFIX + "/" + secret.text(),
                 name -> requireName(name, address, file), path -> address.name());
         String method = http.getMethod();
@@ -96,7 +101,7 @@ public record OneFile(DavMethods methods, FileAddresses addresses, Authenticator
     private static void requireSeen(Optional<FileVersion> current, Address address) {
         if (!current.map(version -> version.object().tag()).equals(address.seenTag())) {
             throw PRECONDITION_FAILED.because("the file has changed since you opened it; save your changes on your "
-                    + "computer, and open the file again");
+                    + "computer, and open the file from the browser again");
         }
     }
 }

@@ -30,9 +30,12 @@ public final class StatProperties {
     private StatProperties() {
     }
 
-    /** Reads the headers of a PUT. Throws MALFORMED. */
+    /** Reads the headers of a PUT. Throws MALFORMED, but not for a time of creation, which no client relies on. */
     static FileStat read(HttpServletRequest request) {
-        return new FileStat(header(request, MTIME), Optional.empty(), header(request, CTIME));
+        Optional<Instant> modifiedAt = Optional.ofNullable(request.getHeader(MTIME)).map(value -> FileStat
+                .parseSeconds(value).orElseThrow(() -> MALFORMED.because(MTIME + " must be the seconds since 1970")));
+        return new FileStat(modifiedAt, Optional.empty(),
+                Optional.ofNullable(request.getHeader(CTIME)).flatMap(FileStat::parseSeconds));
     }
 
     /** Reads a property of a PROPPATCH; empty if it is no part of the stat. Throws MALFORMED. */
@@ -57,11 +60,6 @@ public final class StatProperties {
             case CREATION_TIME -> Optional.of(Long.toString(resource.createdAt().getEpochSecond()));
             default -> Optional.empty();
         };
-    }
-
-    private static Optional<Instant> header(HttpServletRequest request, String name) {
-        return Optional.ofNullable(request.getHeader(name)).map(value -> FileStat.parseSeconds(value)
-                .orElseThrow(() -> MALFORMED.because(name + " must be the seconds since 1970")));
     }
 
     private static Instant time(String text) {

@@ -38,7 +38,8 @@ public record LinkDav(LinkHandler links, DavMethods dav) {
         if (!List.of(METHODS.split(", ")).contains(http.getMethod())) {
             throw METHOD_NOT_ALLOWED.because("a link does not take that method").with("Allow", METHODS);
         }
-        FilePath inLink = new DavUrls(base, text -> FilePath.parse(secret, text), FilePath::toString).requestPath(http);
+        FilePath inLink =
+                new DavUrls(base, text -> FilePath.parse(secret, text), FilePath::toString).requestPath(http);
         return links.visit(inLink, http, (link, drive) -> {
             FilePath shared = link.share().path();
             DavUrls urls = new DavUrls(base, text -> resolve(shared, text), path -> shared.isFolder()

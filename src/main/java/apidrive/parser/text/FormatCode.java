@@ -75,7 +75,7 @@ final class FormatCode {
 
     private boolean applies(int section, BigDecimal number) {
         return condition(section).map(condition -> condition.group(1)
-                .indexOf("<=>".charAt(number.compareTo(new BigDecimal(condition.group(2))) + 1)) >= 0)
+                .indexOf("<=>".charAt(number.subtract(new BigDecimal(condition.group(2))).signum() + 1)) >= 0)
                 .orElse(section == 0 ? number.signum() >= (sections.size() > 2 ? 1 : 0) : number.signum() < 0);
     }
 

@@ -139,7 +139,8 @@ final class SearchBody {
                     .filter(any -> Set.of("1", "yes", "true").contains(literal));
             default -> Optional.ofNullable(FIELDS.get(property))
                     .filter(field -> field != Field.NAME && COMPARISONS.containsKey(name))
-                    .map(field -> Condition.compare(field, COMPARISONS.get(name), value(FileIds.withoutDrive(literal.strip()))));
+                    .map(field -> Condition.compare(field, COMPARISONS.get(name),
+                            value(FileIds.withoutDrive(literal.strip()))));
         };
     }
 

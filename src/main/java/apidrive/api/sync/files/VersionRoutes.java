@@ -67,7 +67,7 @@ public record VersionRoutes(Database database, Listing listing, Drives drives, O
             return Answer.of(204);
         }
         OpenFile open = drive.open(file.path(), Optional.of(version.number()));
-        return responder.of(open.object(), tag(version), open.version().object().label(), version.modifiedAt(),
+        return responder.of(open.object(), tag(version), open.version().label(), version.modifiedAt(),
                 Map.of(), call.http()).without(Label.CONTENT_ENCODING);
     }
 
@@ -108,7 +108,7 @@ public record VersionRoutes(Database database, Listing listing, Drives drives, O
             case "d:getlastmodified" -> Optional.of(HttpDate.of(Instant.ofEpochSecond(second)));
             case "d:getetag" -> Optional.of(tag(authored.version()));
             case "d:getcontentlength", "oc:size" -> Optional.of(authored.version().object().size());
-            case "d:getcontenttype" -> Optional.of(authored.version().object().label().mediaType());
+            case "d:getcontenttype" -> Optional.of(authored.version().label().mediaType());
             case "nc:version-author" -> authored.author().map(request.call()::knownName);
             default -> Optional.empty();
         });

@@ -25,11 +25,13 @@ import apidrive.directory.files.log.EntryPath;
 import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.rewind.BatchRows.Row;
+import apidrive.directory.files.rows.LockRows;
+import com.google.common.collect.Sets;
 
 /**
  * Runs the next steps of a rewind, in one transaction with the exclusive lock of the space. Clients may have changed
  * anything since the plan was made, so each step is checked again. One that is no longer possible, or that object
- * lock forbids, is skipped, and never makes the batch fail.
+ * lock or the lock of a colleague forbids, is skipped, and never makes the batch fail.
  *
  * <p>A step that moves a folder may read all that is in it. After a timeout, the next batch therefore has a tenth of
  * the steps, and after a fast batch twice as many. So it is after the violation of a constraint. A step that fails
@@ -72,12 +74,15 @@ final class Batch {
     private final int space;
     private final Rewind rewind;
     private final BatchRows rows;
+    private final Set<Long> lockedByOthers;
 
     private Batch(Change change, Found top, Rewind rewind) throws SQLException {
         this.connection = change.connection();
         this.space = top.space();
         this.rewind = rewind;
         this.rows = new BatchRows(change, top, rewind.id());
+        this.lockedByOthers =
+                rewind.mayBreakLocks() ? Set.of() : LockRows.ofOthers(connection, space, rewind.starter());
     }
 
     /** Runs one batch, unless the rewind has finished. Returns the state of the space's rewind afterwards. */
@@ -128,7 +133,8 @@ final class Batch {
 
     /** Returns how many steps have succeeded. All have the same kind. */
     private int apply(List<Step> planned) throws SQLException {
-        List<Step> steps = rewind.undone().isPresent() ? withoutChanged(planned) : planned;
+        List<Step> steps = (rewind.undone().isPresent() ? withoutChanged(planned) : planned).stream()
+                .filter(step -> !lockedByOthers.contains(step.entry())).toList();
         int succeeded = switch (planned.get(0).kind()) {
             case LEAVE, PLACE -> move(steps);
             case TRASH -> trash(steps);
@@ -198,10 +204,10 @@ final class Batch {
         return possible.size();
     }
 
-    /** Leaves out the steps that would move a locked version, or take its place. */
+    /** Leaves out the steps that would move a locked version, or take the place of one or of a locked file. */
     private List<Step> withoutLocked(List<Step> steps, Map<Long, Row> holders) throws SQLException {
         Set<Long> locked = rows.lockedAgainst(steps);
-        Set<Long> staying = rows.locked(holders.values());
+        Set<Long> staying = Sets.union(rows.locked(holders.values()), lockedByOthers);
         return steps.stream().filter(step -> !locked.contains(step.entry()))
                 .filter(step -> !holders.containsKey(step.entry())
                         || !staying.contains(holders.get(step.entry()).entry())).toList();

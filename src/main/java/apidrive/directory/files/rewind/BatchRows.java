@@ -23,10 +23,12 @@ import apidrive.directory.files.log.EntryPath;
 import apidrive.directory.files.log.Event;
 import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.quota.Ledger;
+import apidrive.directory.files.rows.LockRows;
 
 /**
  * Reads and changes the rows of a {@link Batch}, and counts and logs what it does. It has the effects of the methods
- * of {@link Change}, but runs each statement once for all entries, which is ten times as fast.
+ * of {@link Change}, but runs each statement once for all entries, which is ten times as fast. It ends the locks on
+ * what it changes, so that their programs notice.
  */
 final class BatchRows {
     /** The placeholder finds one row of {@code entry} for each step. */
@@ -51,7 +53,7 @@ final class BatchRows {
                                           WHERE folder.bucket = present.bucket
                                             AND folder.key || step.key = present.key)
                         THEN directory.lock_refusal(space, step.entry) IS NOT NULL END""";
-    /** A null parent is the trash. The locks on the entries end. */
+    /** A null parent is the trash. */
     private static final String MOVE = """
             WITH leaving AS (
                 SELECT found.*, step.*
@@ -59,7 +61,6 @@ final class BatchRows {
                        LATERAL (SELECT ctid AS address, * FROM directory.entry
                                  WHERE space = ? AND entry = id LIMIT 1) AS found),
             saved AS (%s),
-            unlocked AS (DELETE FROM directory.lock WHERE space = ? AND entries && ARRAY(SELECT id FROM leaving)),
             bin AS (SELECT entry FROM directory.entry WHERE space = ? AND parent IS NULL AND key = 'trash/')
             UPDATE directory.entry AS moved
                SET parent = COALESCE(to_parent, (SELECT entry FROM bin)), key = to_key,
@@ -210,6 +211,7 @@ final class BatchRows {
 
     /** Gives live files a copy of an earlier version; returns how many of them still had that version. */
     int revert(List<Step> steps, Map<Long, Row> found) throws SQLException {
+        LockRows.deleteOn(connection, top.space(), array("bigint", steps, Step::entry));
         List<Event> events = Sql.rows(connection, REVERT, row -> {
             change.addUsed(row.getLong(2));
             return Event.of(Action.WRITE, found.get(row.getLong(1)).path());
@@ -225,8 +227,8 @@ final class BatchRows {
     }
 
     private void move(Array entries, Array parents, Array keys) throws SQLException {
-        Sql.run(connection, MOVE, entries, parents, keys, top.space(), change.now(), top.space(), top.space(),
-                change.now());
+        LockRows.deleteOn(connection, top.space(), entries);
+        Sql.run(connection, MOVE, entries, parents, keys, top.space(), change.now(), top.space(), change.now());
     }
 
     private Map<Long, Row> read(String sql, List<Step> steps) throws SQLException {

@@ -21,10 +21,10 @@ import apidrive.directory.base.right.Caller;
  * @param newPath of the folder afterwards; differs if it was renamed or moved since {@code moment}
  * @param starter stands for the client that began it, as the author of its changes
  * @param steps   one for each entry that moves, and one for each file that gets an earlier content
- * @param skipped those of the steps that are done which other changes or object lock have made impossible
+ * @param skipped those of the steps that are done which other changes or locks have made impossible
  */
 public record Rewind(UUID id, Optional<UUID> undone, FilePath path, FilePath newPath, Instant moment,
-        Instant startedAt, Caller starter, int steps, int done, int skipped) {
+        Instant startedAt, Caller starter, boolean mayBreakLocks, int steps, int done, int skipped) {
 
     /** A query whose rows {@link #of} reads. */
     static final String SELECT = "SELECT name, rewind.* FROM directory.rewind JOIN directory.space USING (space) ";
@@ -36,8 +36,8 @@ public record Rewind(UUID id, Optional<UUID> undone, FilePath path, FilePath new
         return new Rewind(row.getObject("id", UUID.class), Optional.ofNullable(row.getObject("undone", UUID.class)),
                 FilePath.parse(space, row.getString("path")),
                 FilePath.parse(space, row.getString("new_path")), Instants.instant(row, "moment"),
-                Instants.instant(row, "started_at"), starter, row.getInt("steps"), row.getInt("done"),
-                row.getInt("skipped"));
+                Instants.instant(row, "started_at"), starter, row.getBoolean("may_break_locks"), row.getInt("steps"),
+                row.getInt("done"), row.getInt("skipped"));
     }
 
     public boolean isFinished() {

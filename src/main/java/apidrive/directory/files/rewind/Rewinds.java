@@ -31,6 +31,7 @@ import apidrive.directory.files.log.Event;
 import apidrive.directory.files.log.Fold;
 import apidrive.directory.files.log.LoggedChange;
 import apidrive.directory.files.lookup.PathLookup;
+import apidrive.directory.files.rows.LockRows;
 import apidrive.directory.files.version.FileVersion;
 
 /**
@@ -50,13 +51,14 @@ public final class Rewinds {
     private static final String IS_STARTED_BY = FIND + " AND 'account ' || rewind.account = ANY (?)";
     private static final String START = """
             INSERT INTO directory.rewind AS last (space, path, new_path, moment, started_at, actor, client, account,
-                                                  undone)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?::uuid, ?::uuid)
+                                                  undone, may_break_locks)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?::uuid, ?::uuid, ?)
                 ON CONFLICT (space) DO UPDATE
                SET (id, path, new_path, moment, started_at, actor, client, account, undone, steps, done, skipped,
-                    batch_size)
+                    batch_size, may_break_locks)
                    = (excluded.id, excluded.path, excluded.new_path, excluded.moment, excluded.started_at,
-                      excluded.actor, excluded.client, excluded.account, excluded.undone, 0, 0, 0, excluded.batch_size)
+                      excluded.actor, excluded.client, excluded.account, excluded.undone, 0, 0, 0, excluded.batch_size,
+                      excluded.may_break_locks)
              WHERE last.done = last.steps""";
     private static final String PLAN = Comparison.WITH_DIFFERENCE + """
             , planned AS (
@@ -260,7 +262,8 @@ public final class Rewinds {
         Connection connection = past.connection();
         FilePath folder = order.folder();
         if (Sql.run(connection, START, past.space(), folder.toString(), newPath.toString(), order.moment(), now,
-                caller.name(), caller.client(), caller.account().orElse(null), order.undone().orElse(null)) == 0) {
+                caller.name(), caller.client(), caller.account().orElse(null), order.undone().orElse(null),
+                LockRows.mayBreak(connection, folder.space(), caller)) == 0) {
             return requireSame(find(connection, folder.space()), order);
         }
         storeSteps.on(connection);

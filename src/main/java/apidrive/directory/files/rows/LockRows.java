@@ -2,6 +2,7 @@ package apidrive.directory.files.rows;
 
 import static apidrive.common.problem.Problem.FILE_LOCKED;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,6 +62,9 @@ public final class LockRows {
     private static final String RELEVANT = ABOVE_OR_BELOW + " AND (is_recursive OR starts_with(path, ?))";
     private static final String ON_FILES =
             "SELECT %s FROM directory.lock WHERE space = ? AND path = ANY (?) AND %s".formatted(COLUMNS, IS_VALID);
+    private static final String ENTRIES_OF_OTHERS =
+            "SELECT DISTINCT unnest(entries) FROM directory.lock WHERE space = ? AND creator <> ? AND " + IS_VALID;
+    private static final String DELETE_ON_ENTRIES = "DELETE FROM directory.lock WHERE space = ? AND entries && ?";
     private static final String FOLLOW = """
             UPDATE directory.lock
                SET path = ? || substr(path, length(?) + 1),
@@ -126,6 +131,16 @@ public final class LockRows {
     /** Whether the caller may end the locks of others in a space: its owner, its managers and administrators may. */
     public static boolean mayBreak(Connection connection, String space, Caller caller) throws SQLException {
         return caller.isAdministrator() || Roles.has(connection, space, caller, GroupRole.MANAGER);
+    }
+
+    /** Returns the numbers of the entries that others than the caller have locked, and of the folders above them. */
+    public static Set<Long> ofOthers(Connection connection, int space, Caller caller) throws SQLException {
+        return Set.copyOf(Sql.rows(connection, ENTRIES_OF_OTHERS, row -> row.getLong(1), space, Lock.creator(caller)));
+    }
+
+    /** Ends the locks on these entries and below them. */
+    public static void deleteOn(Connection connection, int space, Array entries) throws SQLException {
+        Sql.run(connection, DELETE_ON_ENTRIES, space, entries);
     }
 
     public static void delete(Connection connection, int space, List<Lock> locks) throws SQLException {

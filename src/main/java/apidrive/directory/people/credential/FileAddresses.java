@@ -86,7 +86,6 @@ public record FileAddresses(Database database) {
                 throw MALFORMED.because("only a file that is not encrypted can be opened in another program");
             }
             boolean isWritable = isWritingWanted && found.rights().has(Right.CHANGE);
-            Sessions.makeRoom(connection, account);
             Instant endsAt = Sql.first(connection, INSERT, row -> Instants.instant(row, 1), secret.id(), secret.hash(),
                     account, caller.name(), caller.client(), found.last(), file.name(),
                     isWritable ? FileLookup.current(connection, found).object().tag() : null, LIFETIME.toString(),
@@ -102,10 +101,13 @@ public record FileAddresses(Database database) {
                 : Optional.<Address>empty(), secret.id()).flatMap(found -> found);
     }
 
-    /** Returns where the file of an address is now; empty if it was deleted. Checks no rights. */
-    public Optional<FilePath> path(Address address) {
-        return database.autocommit(connection -> PathLookup.pathsOf(connection, List.of(address.file()))).stream()
-                .findFirst();
+    /** Returns where the file of an address is now; empty if it was deleted, or the caller may not see it there. */
+    public Optional<FilePath> path(Address address, Caller caller) {
+        return database.autocommit(connection -> {
+            Optional<FilePath> path = PathLookup.pathsOf(connection, List.of(address.file())).stream().findFirst();
+            return path.isPresent() && PathLookup.find(connection, path.get(), caller).isVisible() ? path
+                    : Optional.empty();
+        });
     }
 
     /**

@@ -76,7 +76,7 @@ public final class Sessions {
     private static final String DELETE_SURPLUS = """
             DELETE FROM directory.session WHERE id IN (
                 SELECT id FROM directory.session WHERE id = ANY (ARRAY(
-                       SELECT id FROM directory.session WHERE account = ?::uuid
+                       SELECT id FROM directory.session WHERE account = ?::uuid AND file IS NULL
                         ORDER BY created_at = max(created_at) OVER () DESC, used_at > created_at DESC, used_at DESC
                        OFFSET ?)) FOR UPDATE SKIP LOCKED)""";
     private static final String USE = LastUse.update("session");

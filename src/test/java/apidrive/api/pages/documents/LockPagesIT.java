@@ -222,7 +222,8 @@ class LockPagesIT extends DocumentPageFixture {
 
     @Test
     void the_menu_offers_the_programs_that_fit_a_name() {
-        List.of("a.docx", "b.ODS", "c.pptx", "d.csv", "e.docx/").forEach(name -> mara.put(FILES + "kinds/" + name, ""));
+        List.of("a.docx", "b.ODS", "c.pptx", "d.csv", "e.docx/")
+                .forEach(name -> mara.put(FILES + "kinds/" + name, ""));
         open(mara, "mara/kinds/", "f.txt");
 
         assertThat(programsOf("a.docx")).containsExactly("Open in Word", "Open in LibreOffice");
@@ -243,7 +244,7 @@ class LockPagesIT extends DocumentPageFixture {
         act(name, "Open in LibreOffice");
 
         String address = addressAfter("vnd.libreoffice.command:ofe|u|");
-        assertThat(address).endsWith("/B%C3%BCro%20%231%20%7C%20A%2BB%20%26%20C%3F.xlsx");
+        assertThat(address).endsWith("/B%C3%BCro%20%231%20%7C%20A+B%20&%20C%3F.xlsx");
         assertThat(program().read(address)).isEqualTo("the first text");
         program().put(address, "saved").is(204);
         assertThat(jonas.read(file)).isEqualTo("saved");

@@ -124,6 +124,33 @@ class FileAddressTest extends TwoPeople {
     }
 
     @Test
+    void does_not_tell_where_its_file_went_when_the_person_cannot_follow() {
+        String address = address(bob.browser());
+        removeBobFromGroup();
+        ada.browser().post(url + "?move=secret.xlsx").ok();
+
+        Stream.of("GET", "PROPFIND", "PUT", "LOCK").forEach(method ->
+                assertThat(program.call(method, address, new byte[0]).is(404).text()).doesNotContain("secret"));
+    }
+
+    @Test
+    void many_addresses_end_no_session() {
+        String address = address(bob.browser());
+        node.directory().execute("""
+                INSERT INTO directory.session (id, hash, kind, account, name, client, user_agent, max_idle, ends_at,
+                                               file)
+                SELECT gen_random_uuid(), hash, kind, account, name, client, user_agent, max_idle, ends_at, file
+                  FROM directory.session, generate_series(1, 1000) WHERE name = '%s' AND kind = 'file'"""
+                .formatted(bob.name()));
+
+        address(bob.browser());
+        TestAccounts.jwt(bob.browser());
+
+        program.get(address).is(200);
+        bob.browser().get(url).is(200);
+    }
+
+    @Test
     void ends_when_its_sign_in_is_ended_but_not_when_that_expires() {
         String ofBob = address(bob.browser());
         String ofAda = address(ada.browser());
@@ -141,7 +168,7 @@ class FileAddressTest extends TwoPeople {
     @Test
     void a_media_player_reads_ranges_until_the_phone_is_disconnected() {
         Document answer = bob.client().post("/ocs/v2.php/apps/dav/api/v1/direct?format=json",
-                "fileId=" + bob.property(file, "oc:fileid"), "Content-Type", "application/x-www-form-urlencoded").ok();
+                "fileId=" + bob.property(file, "oc:id"), "Content-Type", "application/x-www-form-urlencoded").ok();
         String address = path(answer.get("ocs", Document.class).flatMap(ocs -> ocs.get("data", Document.class))
                 .flatMap(data -> data.text("url")).orElseThrow());
 

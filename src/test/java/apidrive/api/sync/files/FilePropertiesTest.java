@@ -65,7 +65,8 @@ class FilePropertiesTest extends TwoPeople {
             assertThat(ada.property(path, "d:creationdate")).isEqualTo("2017-07-14T02:40:00Z");
             assertThat(Long.parseLong(ada.property(path, "nc:upload_time"))).isGreaterThan(1_700_000_000L);
         }
-        ada.files().put("e", "x", "X-OC-CTime", "yesterday").is(400);
+        assertThat(ada.files().put("e", "x", "X-OC-CTime", "yesterday").is(201).headers().firstValue("X-OC-CTime"))
+                .isEmpty();
     }
 
     @Test

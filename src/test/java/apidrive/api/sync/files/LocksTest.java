@@ -165,6 +165,23 @@ class LocksTest extends TwoPeople {
     }
 
     @Test
+    void an_undo_leaves_locked_files_alone_unless_it_may_end_their_locks() {
+        String undo = FILES + teamFolder + "?by=" + bob.name() + "&rewind=" + Instant.now();
+        String created = FILES + teamFolder + "new/file";
+        bob.browser().write(url, "Bob's");
+        bob.browser().write(created, "Bob's");
+        List.of(url, created).forEach(locked -> ada.browser().post(locked + "?lock").ok());
+
+        assertThat(bob.browser().post(undo).ok().members()).containsEntry("Skipped", 2L);
+        assertThat(List.of(url, created)).map(ada.browser()::read).containsOnly("Bob's");
+
+        admin.post(undo).ok();
+        assertThat(ada.browser().read(url)).isEqualTo(file);
+        assertThat(ada.browser().get(url + "?info").ok().get("Lock")).isEmpty();
+        ada.browser().get(created).is(404);
+    }
+
+    @Test
     void the_recipient_of_one_file_sees_its_lock_and_cannot_lock_without_the_right() {
         write(ada, "own.xlsx");
         shareWithBob("own.xlsx");

@@ -30,7 +30,7 @@ class OneWorkbookIT extends TwoPeople {
     private static Calc bobsCalc;
     private static byte[] workbook;
 
-    private final String file = teamFolder + "Büdget 2027.xlsx";
+    private final String file = teamFolder + "Büdget P&L (2).xlsx";
     private final String url = FILES + FileUrl.encoded(file);
     @TempDir
     private Path homes;
