@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.api.dav.DavUrls;
+import apidrive.api.sync.FileIds;
 import apidrive.api.sync.SyncCall;
 import apidrive.common.sql.Database;
 import apidrive.directory.protocols.sync.PersonalTree;
@@ -65,9 +66,9 @@ public record TreeRequest(SyncCall call, PersonalTree tree, DavUrls urls, String
         return new DavUrls(ownUrl(route) + "/" + folder, urls.toPath(), urls.toText());
     }
 
-    /** Returns the file or folder whose number begins an id that an app has sent. Throws FILE_NOT_FOUND. */
+    /** Returns the file or folder with a plain or {@linkplain FileIds long} id. Throws FILE_NOT_FOUND. */
     TreeEntry entryWithId(String id) {
-        return Optional.ofNullable(Longs.tryParse(id.replaceFirst("\\D.*", ""))).flatMap(tree::findById)
+        return Optional.ofNullable(Longs.tryParse(FileIds.withoutDrive(id))).flatMap(tree::findById)
                 .orElseThrow(() -> FILE_NOT_FOUND.because("no file or folder has this id"));
     }
 

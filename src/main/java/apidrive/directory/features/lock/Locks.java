@@ -103,7 +103,7 @@ public final class Locks {
     }
 
     /**
-     * Locks a file for all devices of the caller's account, for 12 hours from now. Throws FILE_LOCKED, MALFORMED for
+     * Locks a file for all devices of the caller's account, or extends that lock. Throws FILE_LOCKED, MALFORMED for
      * a folder, and what the condition throws.
      */
     public Lock lockForPerson(FilePath file, Caller caller, Precondition condition) {
