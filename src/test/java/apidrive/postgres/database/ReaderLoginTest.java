@@ -99,7 +99,8 @@ class ReaderLoginTest {
                 createLink(ada, "finance/2026/", "Password", "the password of a link").substring("/s/".length()),
                 createLink(ada, "ada/plans/", "EndsAt", Instant.now().plusSeconds(86_400)).substring("/s/".length())));
         bob.put(FILES + "bob/notes", "notes", "Apidrive-Meta-Project", "apollo").is(201);
-        List.of("a", "b", "c").forEach(name -> bob.write(FILES + "bob/" + name, name));
+        // A single byte can encrypt to itself. The id of its chunk would then be its hash, which the views show.
+        List.of("a", "b", "c").forEach(name -> bob.write(FILES + "bob/" + name, "the contents of " + name));
         bob.write(FILES + "bob/copy", "third");
     }
 
