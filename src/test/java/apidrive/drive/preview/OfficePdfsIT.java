@@ -2,6 +2,7 @@ package apidrive.drive.preview;
 
 import static apidrive.parser.text.TestDocuments.completeOpenDocument;
 import static apidrive.testing.TestFiles.createLink;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -159,6 +160,13 @@ class OfficePdfsIT {
                 <office:body><office:text><text:p>Original</text:p></office:text></office:body></office:document>""");
 
         assertThat(textOf(convert("macro.odt", saveAs("macro.fodt", "odt")))).contains("Original");
+    }
+
+    @Test
+    void refuses_the_other_formats_that_libreoffice_reads() {
+        byte[] text = "\320\317\021\340 begins a compound file, but this is plain text.\n".getBytes(ISO_8859_1);
+
+        assertThat(convert("text.doc", text).is(415).text()).contains("not an office file");
     }
 
     @Test
