@@ -993,7 +993,7 @@
       <id>checks</id>
       <properties>
         <checks.failOnWarning>true</checks.failOnWarning>
-        <checker.version>3.43.0</checker.version>
+        <checker.version>4.5.0</checker.version>
         <checker.folder>${settings.localRepository}/org/checkerframework/checker-qual</checker.folder>
       </properties>
       <build>
@@ -1057,7 +1057,7 @@
                     <path>
                       <groupId>com.google.errorprone</groupId>
                       <artifactId>error_prone_core</artifactId>
-                      <version>2.42.0</version>  <!-- the last that runs on Java 17 -->
+                      <version>2.54.0</version>
                     </path>
                     <path>
                       <groupId>org.checkerframework</groupId>

@@ -29,8 +29,5 @@ if [ "${1:-}" = health ]; then
   [[ $status == *' 200 '* ]]
 else
   # The heap gets half of the container's memory; the rest is for threads, buffers and compiled code.
-  # Without the retries, Java up to 21 can report a full heap that is mostly garbage, while threads compress (JEP 423).
-  exec java -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError \
-    -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:GCLockerRetryAllocationCount=100 \
-    -jar /usr/share/apidrive/apidrive.war serve "$@"
+  exec java -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -jar /usr/share/apidrive/apidrive.war serve "$@"
 fi

@@ -18,6 +18,15 @@ begin() {  # ARGUMENT…
 
 require_war() { [ -f target/apidrive.war ] || fail "first build target/apidrive.war: mvn package -Dmaven.test.skip"; }
 
+# Sets $java_home. A service finds the command java only in the system's folders, whatever the PATH of this shell is.
+require_java() {
+  local java
+  java=$(PATH=/usr/local/bin:/usr/bin command -v java) && "$java" -jar target/apidrive.war --help > /dev/null \
+    || fail "${java:-java} cannot run API Drive. Install Java 25 or newer, and link /usr/local/bin/java to it."
+  java=$(readlink -f "$java")
+  java_home=${java%/bin/java}
+}
+
 # Saves the server's address in $new/settings; without one, keeps the saved address. Sets $url, the $host and $port on
 # which the node should listen, and the array $options with the remaining arguments.
 save_url() {  # [URL] [OPTION…]
