@@ -62,7 +62,7 @@ final class Backup {
         try {
             Matcher line = MAX_RESIDENT.matcher(Files.readString(Path.of("/proc", Long.toString(pid), "status")));
             return line.find() ? Long.parseLong(line.group(1)) : 0;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return 0;
         }
     }

@@ -70,7 +70,7 @@ record DirectoryDumps(Testbed testbed, Plan plan) implements Section {
             addRow(table, "snapshot for a backup",
                     () -> Snapshot.write(database, MASTER, OutputStream.nullOutputStream()));
             addRow(table, "restore", () -> database.run(connection ->
-                    new DumpRestore(new Dump(file, MASTER)).run(connection, EmbeddedDatabase.OWNER, bytes -> { })));
+                    new DumpRestore(new Dump(file, MASTER)).run(connection, EmbeddedDatabase.OWNER, _ -> { })));
             addRow(table, "adopt",
                     () -> database.run(connection -> Adoption.adopt(connection, 0, Duration.ZERO, "a benchmark")));
             return format("### A directory of %,d files, whose dump has %d bytes for each\n\n", plan.dumpFiles(),

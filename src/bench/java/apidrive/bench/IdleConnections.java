@@ -100,7 +100,7 @@ final class IdleConnections implements Section {
         try {
             connection.exchange(LIVE);
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -59,7 +59,7 @@ final class Latencies implements Section {
                     System.err.printf("round %d of %d: %s at %.0f/s: p99 %.1f ms%n", round, plan.rounds(),
                             entry.name(),
                             load.getValue(), result.millis(99));
-                    results.get(entry).computeIfAbsent(load.getKey(), key -> new ArrayList<>()).add(result);
+                    results.get(entry).computeIfAbsent(load.getKey(), _ -> new ArrayList<>()).add(result);
                 }
             }
         }

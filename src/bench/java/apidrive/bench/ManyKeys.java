@@ -70,7 +70,7 @@ record ManyKeys(Testbed testbed) implements Section {
             addRow(table, "S3: keys in folders of " + range.filesPerFolder(), S3_TARGET_MILLIS, timeS3(client, range,
                     number -> Markdown.format("list-type=2&start-after=%s%%2F%06d", range.folderOf(number), number)));
         }
-        Range last = RANGES.get(RANGES.size() - 1);
+        Range last = RANGES.getLast();
         addRow(table, "S3: common prefixes", S3_TARGET_MILLIS,
                 timeS3(client, last, number -> "delimiter=%2F&list-type=2&start-after=" + last.folderOf(number)));
         Range first = RANGES.get(0);

@@ -96,7 +96,7 @@ record Searches(Testbed testbed) implements Section {
             Sql.run(connection, "INSERT INTO directory.changed_entry SELECT space, entry FROM directory.entry");
         });
         await().atMost(Duration.ofHours(1)).pollInterval(Duration.ofSeconds(1))
-                .until(() -> database.first("SELECT FROM directory.changed_entry LIMIT 1", row -> true).isEmpty());
+                .until(() -> database.first("SELECT FROM directory.changed_entry LIMIT 1", _ -> true).isEmpty());
         database.update(TURN_ON);
         List<Long> documents =
                 database.rows("SELECT entry FROM directory.entry WHERE key LIKE '%.pdf'", row -> row.getLong(1));

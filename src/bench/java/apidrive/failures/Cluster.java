@@ -158,7 +158,7 @@ final class Cluster implements AutoCloseable {
     public void close() {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             return;  // the JVM is exiting, and the hook cleans up
         }
         shutDownAndDelete();
@@ -169,7 +169,7 @@ final class Cluster implements AutoCloseable {
             return Format.JSON.readDocuments(node.get("/api/drive/servers").body()).stream()
                     .filter(server -> server.text("State").filter("active"::equals).isPresent())
                     .map(server -> server.text("Id").orElse("")).toList();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return List.of();  // the node is busy; the caller retries
         }
     }

@@ -115,7 +115,7 @@ final class ClusterNode {
     boolean isReady() throws InterruptedException {
         try {
             return get("/health/ready").statusCode() == 200;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -234,7 +234,7 @@ final class ClusterNode {
             return commandLine(one.pid()).contains(data() + "/")
                     || Files.readSymbolicLink(Path.of("/proc", Long.toString(one.pid()), "cwd"))
                             .startsWith(data().toRealPath());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;  // the process has ended or belongs to another user, or there is no data folder
         }
     }
@@ -247,7 +247,7 @@ final class ClusterNode {
         }
         try {
             long pid = Long.parseLong(Files.readAllLines(pidFile).get(0).strip());
-            return ProcessHandle.of(pid).filter(one -> commandLine(pid).contains(data().toString()));
+            return ProcessHandle.of(pid).filter(_ -> commandLine(pid).contains(data().toString()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -256,7 +256,7 @@ final class ClusterNode {
     private static String commandLine(long pid) {
         try {
             return Files.readString(Path.of("/proc", Long.toString(pid), "cmdline"));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }

@@ -80,7 +80,7 @@ final class PeerProxy implements AutoCloseable {
                 Connection connection = new Connection(listener.accept());
                 connections.add(connection);
                 threads.execute(connection::run);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 Thread.onSpinWait();  // the listener is closed, or the caller has disconnected
             }
         }
@@ -120,7 +120,7 @@ final class PeerProxy implements AutoCloseable {
                         forwardRequest(buffer, read, out);
                     }
                 });
-            } catch (IOException | InterruptedException e) {
+            } catch (IOException | InterruptedException _) {
                 close();  // the node is down, or the caller has gone
             }
         }
@@ -206,7 +206,7 @@ final class PeerProxy implements AutoCloseable {
         private void pump(Flow flow) {
             try {
                 flow.run();
-            } catch (IOException | InterruptedException e) {
+            } catch (IOException | InterruptedException _) {
                 Thread.onSpinWait();  // one side has disconnected; the other is closed below
             }
             if (state() == State.CUT) {
@@ -223,7 +223,7 @@ final class PeerProxy implements AutoCloseable {
                 if (callee != null) {
                     callee.close();
                 }
-            } catch (IOException e) {
+            } catch (IOException _) {
                 Thread.onSpinWait();  // the socket is unusable anyway
             }
         }

@@ -192,7 +192,7 @@ final class Page implements AutoCloseable {
 
     private Page until(String what, String script, Object... arguments) {
         new WebDriverWait(driver, PATIENCE, POLL).withMessage(what).ignoring(JavascriptException.class)
-                .until(any -> Boolean.TRUE.equals(run(script, arguments)));
+                .until(_ -> Boolean.TRUE.equals(run(script, arguments)));
         return this;
     }
 

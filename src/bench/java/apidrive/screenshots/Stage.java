@@ -49,7 +49,7 @@ final class Stage {
         String password = read("demo/password");
         TestClient visitor = TestClient.of(demo()).under("/api/");
         return sessions.computeIfAbsent(name,
-                any -> visitor.session(visitor.json("POST", "drive/session", "Name", name, "Password", password)));
+                _ -> visitor.session(visitor.json("POST", "drive/session", "Name", name, "Password", password)));
     }
 
     /** Gives Jonas a quota and large files, so that his storage figures have something to show. */

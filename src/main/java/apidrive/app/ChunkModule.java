@@ -91,7 +91,7 @@ final class ChunkModule implements AutoCloseable {
     /** Divides the connections of the pool among writers, readers, and at least one for all other statements. */
     private static ChunkService.Limits limits(NodeConfig config) {
         int pool = config.postgres().pool();
-        int writers = Math.min(MAX_WRITERS, Math.max(MIN_THREADS, pool / 4));
+        int writers = Math.clamp(pool / 4, MIN_THREADS, MAX_WRITERS);
         int readers = Math.min(pool - writers - 1, Math.max(MIN_THREADS, Runtime.getRuntime().availableProcessors()));
         long cacheBytes = config.chunks().cacheBytes() * 3 / 4;  // the rest caches chunks from peers
         return new ChunkService.Limits(writers, WRITE_QUEUE, MAX_WRITE_WAIT, readers, pool - writers - readers,

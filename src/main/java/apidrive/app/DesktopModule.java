@@ -45,8 +45,8 @@ final class DesktopModule implements AutoCloseable {
         this.relay = new DesktopRelay(members, nodes, network.client(), context.directory().connection()::identity,
                 id -> stores.find(id).map(Store::owner).orElse(""));
         this.fingerprint = () -> selfSigned(context).fingerprint();
-        this.configured = config.tlsPort().flatMap(port -> context.config().serve().tls()).map(CertificateJob::new);
-        this.tls = config.tlsPort().map(port -> createTls(context));
+        this.configured = config.tlsPort().flatMap(_ -> context.config().serve().tls()).map(CertificateJob::new);
+        this.tls = config.tlsPort().map(_ -> createTls(context));
     }
 
     /** Opens members as stores, and is the route through which other nodes reach the members of this one. */

@@ -74,7 +74,7 @@ final class DirectoryModule implements AutoCloseable {
 
     /** Returns the directory that this node announces; empty on a storage node. */
     Optional<NodeId> served() {
-        return known.id().filter(id -> isFullNode());
+        return known.id().filter(_ -> isFullNode());
     }
 
     /** A storage node gets a random key that opens nothing, so that it can create the protocols that refuse for it. */
@@ -135,7 +135,7 @@ final class DirectoryModule implements AutoCloseable {
         }
         List<PeerRoute> all = new ArrayList<>(group.routes());
         all.add(DirectoryAddressRoute.of(known, keys.master(), connection::isUp, group::addressForPeers));
-        return all;
+        return List.copyOf(all);
     }
 
     /** Returns after the first check of the directory, whatever its result. */

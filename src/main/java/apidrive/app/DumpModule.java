@@ -41,7 +41,7 @@ final class DumpModule {
         RememberedReleases releases = new RememberedReleases(context.database(), network.view(), network.client());
         boolean isClosed = !context.config().network().isOpen();
         this.context = context;
-        this.dumps = context.keys().master().filter(key -> isClosed).map(key -> directory -> new DumpJob(
+        this.dumps = context.keys().master().filter(_ -> isClosed).map(key -> directory -> new DumpJob(
                 new DumpWriter(directory, key, local),
                 new DumpSender(local, network.view(), network.client(), directory),
                 context.config().directory().restoreWindow()));

@@ -80,7 +80,7 @@ final class KeyModule {
         while (!page.isEmpty()) {
             page.stream().map(Member::profile).filter(profile -> profile.declared() != AnnouncedState.LEFT)
                     .forEach(profile -> urls.add(profile.url().toString()));
-            page = members.page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
+            page = members.page(page.getLast().id(), MemberTable.MAX_PAGE);
         }
         return urls;
     }

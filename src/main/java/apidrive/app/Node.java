@@ -290,7 +290,7 @@ public final class Node implements AutoCloseable {
 
     private Readiness createReadiness() {
         Map<String, BooleanSupplier> checks = new LinkedHashMap<>();
-        checks.put(Readiness.DATABASE, () -> context.database().first(NODE_ID, row -> true).isPresent());
+        checks.put(Readiness.DATABASE, () -> context.database().first(NODE_ID, _ -> true).isPresent());
         checks.put("Partitions", chunks::isReady);
         checks.put("Identity", () -> network.hasUniqueIdentity() && !wipedDisk.isRefusing());
         if (context.directory().isFullNode()) {

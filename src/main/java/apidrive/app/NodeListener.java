@@ -86,14 +86,14 @@ public final class NodeListener implements ServletContextListener {
         startThread.start();
         try {
             started.get((isFailFast ? UNLIMITED : startTimeout).toSeconds(), TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             LOG.warn("The node has not started yet. Requests are answered 503 until it has. {}",
                     HelpPage.hint(HelpPage.FAILED_START));
         } catch (ExecutionException e) {
             if (isFailFast) {
                 throw Futures.cause(e);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         FilterRegistration.Dynamic registration = context.addFilter("node", filter);
@@ -108,7 +108,7 @@ public final class NodeListener implements ServletContextListener {
                 startThread.interrupt();
                 startThread.join(STOP_MILLIS);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         if (node != null) {
@@ -172,6 +172,7 @@ public final class NodeListener implements ServletContextListener {
     }
 
     /** A registered driver would prevent the container from unloading this application's classes. */
+    @SuppressWarnings("ReferenceEquality")  // a class loader has only its identity
     private static void deregisterDriver() {
         if (NodeListener.class.getClassLoader() == ClassLoader.getSystemClassLoader()) {
             return;

@@ -133,7 +133,7 @@ final class PieceModule implements AutoCloseable {
         transfers.shutdownNow();
         try {
             transfers.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

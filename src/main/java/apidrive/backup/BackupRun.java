@@ -95,13 +95,13 @@ public final class BackupRun implements Closeable {
      */
     public Optional<String> compareSample() throws IOException, InterruptedException {
         RestorePoint stored = point.reload();
-        if (!stored.hasIntactDump() || stored.readIndex(entry -> { }) != stored.summary().orElseThrow().segments()) {
+        if (!stored.hasIntactDump() || stored.readIndex(_ -> { }) != stored.summary().orElseThrow().segments()) {
             return Optional.of(stored.describe("") + " is damaged");
         }
         try (Index index = new Index(stored.fetch(RestorePoint.INDEX));
              Stream<CatalogItem> items = BackupCatalog.read(drafts.resolve(Snapshot.CATALOG))) {
             Random random = new Random();
-            for (CatalogItem item : items.filter(any -> random.nextLong(counts.items) < SAMPLE_SEGMENTS).toList()) {
+            for (CatalogItem item : items.filter(_ -> random.nextLong(counts.items) < SAMPLE_SEGMENTS).toList()) {
                 int segments = Segment.count(index.find(item.key(), 0).map(Index.Entry::itemBytes).orElse(0L));
                 Optional<Index.Entry> entry = index.find(item.key(), random.nextInt(segments));
                 if (entry.isPresent() && differs(item, entry.get())) {
@@ -142,7 +142,7 @@ public final class BackupRun implements Closeable {
         try {
             return stored.isEmpty() || !Arrays.equals(stored.get().data(),
                     Segment.decode(source.segment(item, entry.number()), item.key(), entry.number()).data());
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             return false;  // the drive cannot read its own bytes now, and those of the backup match their hash
         }
     }

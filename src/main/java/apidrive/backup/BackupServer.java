@@ -111,9 +111,9 @@ final class BackupServer implements BackupSource, AutoCloseable {
         timer.shutdownNow();
         try (http) {
             node.delete(hold, Map.of());
-        } catch (CommandFailure e) {
+        } catch (CommandFailure _) {
             // the hold ends by itself
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -134,7 +134,7 @@ final class BackupServer implements BackupSource, AutoCloseable {
             node.send("PUT", hold, new Document());
         } catch (CommandFailure e) {
             notes.accept("The drive may release deleted files before they are copied: " + e.getMessage());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

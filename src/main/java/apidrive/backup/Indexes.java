@@ -9,8 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-import com.google.common.collect.Lists;
-
 /** The indexes of several restore points. Thread-safe. */
 final class Indexes implements Closeable {
     /** Tests an entry, and may read its pack for that. */
@@ -24,7 +22,7 @@ final class Indexes implements Closeable {
 
     /** Searches the last of {@code points} first. Fetches each index when it is first needed. */
     Indexes(List<RestorePoint> points) {
-        this.points = Lists.reverse(points);
+        this.points = points.reversed();
     }
 
     /** Returns the first entry of a segment that {@code filter} accepts. */
@@ -50,7 +48,7 @@ final class Indexes implements Closeable {
         if (!opened.containsKey(point.number())) {
             try {
                 opened.put(point.number(), Optional.of(new Index(point.fetch(RestorePoint.INDEX))));
-            } catch (NoSuchFileException e) {
+            } catch (NoSuchFileException _) {
                 opened.put(point.number(), Optional.empty());
             }
         }

@@ -65,7 +65,7 @@ record Packs(BackupTarget target) {
         Optional<RestorePoint> last =
                 earlier.stream().filter(RestorePoint::isFinished).reduce((older, newer) -> newer);
         if (last.isPresent()) {
-            last.get().readIndex(entry -> needed.computeIfAbsent(entry.pack(), pack -> new LongSummaryStatistics())
+            last.get().readIndex(entry -> needed.computeIfAbsent(entry.pack(), _ -> new LongSummaryStatistics())
                     .accept(Segment.length(entry.itemBytes(), entry.number())));
         }
         boolean compacts = target.lock();
@@ -126,7 +126,7 @@ record Packs(BackupTarget target) {
     long compact(UUID pack, Indexes indexes, Consumer<String> notes) throws IOException {
         try {
             return compact(pack, indexes);
-        } catch (ZipException | ProblemException | IllegalArgumentException e) {
+        } catch (ZipException | ProblemException | IllegalArgumentException _) {
             notes.accept(target + "/" + name(pack) + " is damaged, and stays as it is. Run backup --verify.");
             return 0;
         } finally {

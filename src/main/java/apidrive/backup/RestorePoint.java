@@ -86,7 +86,7 @@ public record RestorePoint(BackupTarget target, int number, Set<String> files) {
     public Optional<Summary> readableSummary() {
         try {
             return summary();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

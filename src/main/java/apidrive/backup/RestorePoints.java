@@ -26,7 +26,7 @@ public record RestorePoints(BackupTarget target) {
     public List<RestorePoint> all() throws IOException {
         Map<Integer, Set<String>> files = new TreeMap<>();
         target.list(BackupTarget.POINTS).keySet().stream().map(FILE::matcher).filter(Matcher::matches).forEach(name ->
-                files.computeIfAbsent(Integer.valueOf(name.group(1)), any -> new HashSet<>()).add(name.group(2)));
+                files.computeIfAbsent(Integer.valueOf(name.group(1)), _ -> new HashSet<>()).add(name.group(2)));
         return files.keySet().stream().map(number -> new RestorePoint(target, number, files.get(number))).toList();
     }
 

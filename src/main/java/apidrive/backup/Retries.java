@@ -18,6 +18,6 @@ public final class Retries {
         if (System.nanoTime() - start > limit.toNanos()) {
             throw failure;
         }
-        Thread.sleep(pause.toMillis());
+        Thread.sleep(pause);
     }
 }

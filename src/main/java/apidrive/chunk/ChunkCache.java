@@ -80,7 +80,7 @@ final class ChunkCache {
             return hit;
         }
         Optional<OffHeapResponse> answer = OffHeapResponse.of(hit.chunk(), offHeap);
-        answer.ifPresent(made -> chunks.asMap().replace(hit.chunk().id(), hit,
+        answer.ifPresent(_ -> chunks.asMap().replace(hit.chunk().id(), hit,
                 new StoredChunk(hit.chunk(), hit.copies(), hit.leasedUntil(), hit.isPinned(), answer)));
         return hit;
     }

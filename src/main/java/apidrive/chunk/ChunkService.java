@@ -259,7 +259,7 @@ public final class ChunkService implements LocalChunks, AutoCloseable {
         Lease.Term term = lease.from(now);
         results.replaceAll((id, result) -> result.refusal().isPresent() ? result : renewIfDue(result, term));
         results.values().stream().filter(result -> result.refusal().isEmpty())
-                .forEach(found -> sample.stop(retrieveTimer));
+                .forEach(_ -> sample.stop(retrieveTimer));
         return results;
     }
 

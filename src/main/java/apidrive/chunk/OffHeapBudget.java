@@ -32,7 +32,7 @@ final class OffHeapBudget {
             ByteBuffer buffer = ByteBuffer.allocateDirect(bytes);
             CLEANER.register(buffer, () -> count.addAndGet(-bytes));
             return Optional.of(buffer);
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             // -XX:MaxDirectMemorySize is below maxBytes. Stop trying, because each failed allocation triggers a GC.
             count.set(NONE_LEFT);
             return Optional.empty();

@@ -88,7 +88,7 @@ public final class ApiDriveCommand {
 
     /** Returns all commands of the client. */
     public static CommandLine commandLine() {
-        return commandLine(commands -> { });
+        return commandLine(_ -> { });
     }
 
     /** Lets the caller add commands first: picocli gives converters only to those that exist. */

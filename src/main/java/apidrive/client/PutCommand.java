@@ -154,7 +154,7 @@ final class PutCommand extends Subcommand {
     /** A user who writes a target expects a private file at that path, and would get a public one without a name. */
     private void refuseTarget() {
         List<String> typed = spec.positionalParameters().get(0).originalStringValues();
-        String last = typed.get(typed.size() - 1);
+        String last = typed.getLast();
         String words = typed.size() > 1 && DrivePath.isOnDrive(last)
                 ? typed.stream().map(ShellWord::of).collect(Collectors.joining(" ")) : "FILE drive:/FOLDER/";
         String advice = "nothing was stored. To copy files to the drive, run: apidrive cp " + words;
@@ -221,7 +221,7 @@ final class PutCommand extends Subcommand {
     private int acknowledgements(String text) {
         try {
             return DriveRequest.ack(text);
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             throw new ParameterException(spec.commandLine(),
                     "--ack must be 1 to " + DriveRequest.MAX_COPIES + " or all");
         }
@@ -329,7 +329,7 @@ final class PutCommand extends Subcommand {
             if (found.size() == 1 && found.get(0).name().equals(file.getFileName().toString())) {
                 return;
             }
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             throw new FileAlreadyExistsException(manifestPath.toString());
         }
         throw new FileAlreadyExistsException(manifestPath.toString());

@@ -109,7 +109,7 @@ final class ReplicateCommand extends Subcommand {
             HttpClients clients = new HttpClients(reading, writing);
             int code = runRound(readTokens, clients);
             while (pause != null) {
-                Thread.sleep(pause.toMillis());
+                Thread.sleep(pause);
                 code = runRound(readTokens, clients);
             }
             return code;
@@ -127,7 +127,7 @@ final class ReplicateCommand extends Subcommand {
         for (Path path : manifestPaths) {
             report.attempt(path.toString(), () -> replicate(path, clients, report));
         }
-        BlobMirror mirror = new BlobMirror(clients.writing(), report, isVerbose ? transfer::note : line -> { });
+        BlobMirror mirror = new BlobMirror(clients.writing(), report, isVerbose ? transfer::note : _ -> { });
         boolean hasMinimum = spec.commandLine().getParseResult().hasMatchedOption("--min-copies");
         for (List<ServerUrl> group : blobGroups) {
             mirror.run(group, hasMinimum ? copies : group.size());

@@ -36,7 +36,7 @@ final class SyncReplicasCommand extends Subcommand {
         if (maxWait != null) {
             long start = System.nanoTime();
             while (!isDone(status, before) && Duration.ofNanos(System.nanoTime() - start).compareTo(maxWait) < 0) {
-                Thread.sleep(POLL_INTERVAL.toMillis());
+                Thread.sleep(POLL_INTERVAL);
                 status = fetchStatus();
             }
         }

@@ -247,7 +247,7 @@ public final class Drive {
         }
         request.freeDestination();
         SpaceTransfer transfer = new SpaceTransfer(contents, caller, request.from(), request.to(), request.condition(),
-                Optional.of(request.toCondition()).filter(condition -> request.isNewVersion()), true);
+                Optional.of(request.toCondition()).filter(_ -> request.isNewVersion()), true);
         if (isMove) {
             transfer.move();
         } else {
@@ -310,7 +310,7 @@ public final class Drive {
 
     private SpaceTransfer transfer(FilePath from, FilePath to, Precondition condition, boolean isOverwrite) {
         return new SpaceTransfer(contents, caller, from, to, condition,
-                Optional.of(Precondition.NONE).filter(any -> isOverwrite), false);
+                Optional.of(Precondition.NONE).filter(_ -> isOverwrite), false);
     }
 
     private static <T> Optional<T> unlessMissing(Supplier<T> call) {

@@ -98,7 +98,7 @@ public final class TextIndexJob implements Job {
         try {
             OpenFile file = new OpenFile(version, services.openWithoutCaller(space, version));
             return Result.parsed(item, Optional.of(texts.forJob(file, name(version)).text()));
-        } catch (UnreadableFile e) {
+        } catch (UnreadableFile _) {
             return Result.parsed(item, Optional.empty());
         } catch (RuntimeException e) {  // one file must not hold up the queue
             LOG.info("indexing postponed space={} entry={} reason={}", space, item.entry(), e.toString());

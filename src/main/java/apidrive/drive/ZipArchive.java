@@ -60,7 +60,7 @@ public final class ZipArchive implements AutoCloseable {
     public void add(List<String> selection) {
         reserve(selection.stream().mapToInt(name -> SELECTED_NAME_BYTES + 2 * name.length()).sum());
         Set<String> missing = new HashSet<>(selection);
-        drive.listAll(folder, "", false).takeWhile(entry -> !missing.isEmpty()).forEach(entry -> {
+        drive.listAll(folder, "", false).takeWhile(_ -> !missing.isEmpty()).forEach(entry -> {
             if (missing.remove(entry.path()) || missing.remove(entry.name())) {
                 add(entry);
                 if (entry.isFolder()) {

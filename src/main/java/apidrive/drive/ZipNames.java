@@ -44,7 +44,7 @@ final class ZipNames {
         if (name.getBytes(UTF_8).length >= MAX_BYTES) {
             throw TOO_LARGE.because("a path is too long for a zip file");
         }
-        return parsed.isFolder() ? folders.computeIfAbsent(path, key -> name + "/") : name;
+        return parsed.isFolder() ? folders.computeIfAbsent(path, _ -> name + "/") : name;
     }
 
     private String unused(String folder, String name) {

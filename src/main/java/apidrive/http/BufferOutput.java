@@ -70,7 +70,7 @@ public final class BufferOutput {
     private static MethodHandle find(Class<?> stream) {
         try {
             return MethodHandles.publicLookup().findVirtual(stream, WRITE, DECLARED_TYPE).asType(CALL_TYPE);
-        } catch (NoSuchMethodException | IllegalAccessException e) {
+        } catch (NoSuchMethodException | IllegalAccessException _) {
             return null;
         }
     }

@@ -79,7 +79,7 @@ public final class ContentNegotiation implements ContainerRequestFilter {
 
     private static Optional<String> supportedType(String mediaType) {
         return Format.ofMediaType(mediaType)
-                .map(format -> LowerCase.of(mediaType.split(";", 2)[0].strip()));
+                .map(_ -> LowerCase.of(mediaType.split(";", 2)[0].strip()));
     }
 
     /** Returns the media ranges (RFC 9110 §12.5.1) by descending quality, without those of quality 0. */

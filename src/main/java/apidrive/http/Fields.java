@@ -25,7 +25,7 @@ public record Fields(Document document) {
     public static UUID id(String text) {
         try {
             return UUID.fromString(text);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw NOT_FOUND.because("'" + text + "' is not an id");
         }
     }

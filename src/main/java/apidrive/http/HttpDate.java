@@ -26,7 +26,7 @@ public final class HttpDate {
         try {
             long millis = request.getDateHeader(name);
             return millis < 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }

@@ -81,7 +81,7 @@ public final class RequestMetrics implements ApplicationEventListener {
 
         public void finish(int status) {
             inFlight.decrementAndGet();
-            timers.computeIfAbsent(method + status, key -> Timer.builder("apidrive.http.requests")
+            timers.computeIfAbsent(method + status, _ -> Timer.builder("apidrive.http.requests")
                     .description("Requests answered, and how long they took").tag("method", method)
                     .tag("status", Integer.toString(status)).register(metrics))
                     .record(System.nanoTime() - startNanos, TimeUnit.NANOSECONDS);

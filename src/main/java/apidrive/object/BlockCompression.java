@@ -1,12 +1,16 @@
 package apidrive.object;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
+import java.util.concurrent.Semaphore;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
@@ -24,6 +28,8 @@ import com.google.common.primitives.Longs;
 public final class BlockCompression {
     private static final int BLOCK_BYTES = 1 << 20;
     private static final int READ_BYTES = 64 << 10;  // what a stalled download keeps; divides BLOCK_BYTES
+    /** One thread compresses on each processor at most, which leaves processor time to other requests. */
+    private static final Semaphore TURNS = new Semaphore(Runtime.getRuntime().availableProcessors(), true);
 
     private BlockCompression() {
     }
@@ -57,7 +63,7 @@ public final class BlockCompression {
     }
 
     private static long blocks(long bytes) {
-        return (bytes + BLOCK_BYTES - 1) / BLOCK_BYTES;
+        return Math.ceilDiv(bytes, BLOCK_BYTES);
     }
 
     private static final class Decompressor {
@@ -130,20 +136,32 @@ public final class BlockCompression {
 
         /** Adds the zlib stream of the next block to {@link #pending}; returns false if that block is empty. */
         private boolean compressBlock() throws IOException {
-            Deflater deflater = new Deflater();
-            try {
+            try (Deflater deflater = new Deflater()) {
                 InputStream block = ByteStreams.limit(plain, BLOCK_BYTES);
-                byte[] part = new byte[DeflateBuffers.BYTES];
+                byte[] part = new byte[READ_BYTES];
+                byte[] output = new byte[READ_BYTES];
                 while (!deflater.finished()) {
                     int count = block.readNBytes(part, 0, part.length);
+                    deflater.setInput(part, 0, count);
                     if (count < part.length) {
                         deflater.finish();
                     }
-                    pending.addAll(DeflateBuffers.deflate(deflater, part, count));
+                    drain(deflater, output);
                 }
                 return deflater.getBytesRead() > 0;
+            }
+        }
+
+        /** Adds all output that the deflater has so far to {@link #pending}. */
+        private void drain(Deflater deflater, byte[] output) {
+            TURNS.acquireUninterruptibly();  // soon, because the other callers only compute
+            try {
+                for (int count; (count = deflater.deflate(output)) > 0; ) {
+                    pending.add(Arrays.copyOf(output, count));
+                }
+                checkState(deflater.needsInput(), "zlib has not read all of its input");
             } finally {
-                deflater.end();
+                TURNS.release();
             }
         }
     }

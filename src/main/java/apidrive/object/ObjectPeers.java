@@ -160,7 +160,7 @@ public final class ObjectPeers {
         return call(node, DELETE, request).thenCompose(answer -> {
             Optional<String> storedAt = answer.text("StoredAt");
             return storedAt.isEmpty() ? CompletableFuture.completedFuture(false)
-                    : call(node, DELETE, request.with("Until", storedAt.get())).thenApply(deleted -> true);
+                    : call(node, DELETE, request.with("Until", storedAt.get())).thenApply(_ -> true);
         });
     }
 

@@ -68,7 +68,7 @@ public final class ParserMain {
             send(Message.UNREADABLE, e.getMessage());
         } catch (ProblemException | UnsatisfiedLinkError | NoClassDefFoundError e) {
             send(Message.UNAVAILABLE, e.toString());
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException _) {
             send(Message.UNREADABLE, UnreadableFile.damaged().getMessage());
         }
         toNode.flush();

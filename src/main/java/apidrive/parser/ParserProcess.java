@@ -112,7 +112,7 @@ final class ParserProcess implements AutoCloseable {
             LOG.info("parser process stopped reason={}", e.getMessage());
             close();
             throw UnreadableFile.tooComplex();
-        } catch (EOFException e) {
+        } catch (EOFException _) {
             int exitCode = awaitExit();
             LOG.info("parser process ended exit={} out_of_time={}", exitCode, watchdog.hasExceededProcessorTime());
             if (watchdog.hasExceededProcessorTime()) {
@@ -139,7 +139,7 @@ final class ParserProcess implements AutoCloseable {
         try {
             toChild.write(block);
             toChild.flush();
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw new EOFException("the process has ended");
         }
     }

@@ -89,7 +89,7 @@ public final class Parsers implements AutoCloseable {
             return run.get();
         } catch (UnreadableFile e) {
             throw e;
-        } catch (ParserProcess.Crash e) {
+        } catch (ParserProcess.Crash _) {
             throw UnreadableFile.tooComplex();
         } catch (IOException e) {
             LOG.warn("parser process failed task={} reason={}", task.getSimpleName(), e.toString());

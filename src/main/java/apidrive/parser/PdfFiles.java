@@ -19,9 +19,9 @@ public final class PdfFiles {
     public static PDDocument open(SeekableByteChannel file) throws IOException {
         try {
             return Loader.loadPDF(new Input(file.position(0)));
-        } catch (InvalidPasswordException e) {
+        } catch (InvalidPasswordException _) {
             throw new UnreadableFile("This PDF needs a password");
-        } catch (NoClassDefFoundError e) {  // only certificates need PDFBox's optional library, Bouncy Castle
+        } catch (NoClassDefFoundError _) {  // only certificates need PDFBox's optional library, Bouncy Castle
             throw new UnreadableFile("This PDF needs a certificate");
         }
     }

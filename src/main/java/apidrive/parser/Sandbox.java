@@ -51,7 +51,7 @@ public final class Sandbox {
     public static boolean shows(Path program) {
         try {
             return failure().isPresent() || isBelowAny(program, SYSTEM) && isBelowAny(program.toRealPath(), SYSTEM);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

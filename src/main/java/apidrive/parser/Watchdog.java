@@ -26,7 +26,7 @@ final class Watchdog {
             while (!process.waitFor(CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
                 check();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             kill();
         }
     }

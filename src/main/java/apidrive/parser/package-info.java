@@ -7,7 +7,7 @@
  * through the child's standard streams.
  *
  * <p>A file may take over a native decoder, so the child runs in a {@link Sandbox} where the machine allows that.
- * Landlock would work on more machines, but Java 17 cannot call it without native code of our own.
+ * Landlock would work on more machines, but needs system calls of our own.
  *
  * <p>The child asks for the blocks that it needs. A temporary file would be simpler, but it would put private files on
  * disk in plain text, and copy a whole video for one picture. A process parses many files, because its start takes

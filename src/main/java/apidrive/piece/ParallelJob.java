@@ -85,7 +85,7 @@ final class ParallelJob<K> implements Job {
         List<Turn> failures = failed.stream().map(key -> setDue(key, now.plus(RETRY))).toList();
         turns.entrySet().removeIf(turn -> !wanted.containsKey(turn.getKey()) && turn.getValue().dueAt().isDone());
         wanted.forEach((key, owner) -> turns.computeIfAbsent(key,
-                added -> new Turn(newTask.apply(key), owner, CompletableFuture.completedFuture(Instant.MIN))));
+                _ -> new Turn(newTask.apply(key), owner, CompletableFuture.completedFuture(Instant.MIN))));
         if (now.plus(RETRY).isBefore(lastStep)) {  // the clock was set back, and repairs must not wait for it
             turns.keySet().stream().filter(key -> dueAt(key).isBefore(Instant.MAX)).toList()
                     .forEach(key -> setDue(key, now));
@@ -118,7 +118,7 @@ final class ParallelJob<K> implements Job {
     }
 
     private Instant dueAt(K key) {
-        return turns.get(key).dueAt().exceptionally(failure -> Instant.MAX).getNow(Instant.MAX);
+        return turns.get(key).dueAt().exceptionally(_ -> Instant.MAX).getNow(Instant.MAX);
     }
 
     private void start(K key) {

@@ -98,7 +98,7 @@ public record PieceCheck(StripesToCheck stripes, Pieces pieces, StripeReader rea
         try {
             return new StripesToCheck.Position(Integer.parseInt(parts[0]), UUID.fromString(parts[1]),
                     Integer.parseInt(parts[2]));
-        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+        } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
             throw MALFORMED.because("After must be the Next of the previous page");
         }
     }

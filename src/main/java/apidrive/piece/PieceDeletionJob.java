@@ -80,8 +80,8 @@ final class PieceDeletionJob implements Job {
     }
 
     private Duration deleteOne(UUID id, Instant now) {
-        Optional<Store> store = tables.stores().find(id).filter(found -> !guards.isReplaced().getAsBoolean());
-        Optional<UUID> key = store.flatMap(found -> tables.deletions().start(id, now));
+        Optional<Store> store = tables.stores().find(id).filter(_ -> !guards.isReplaced().getAsBoolean());
+        Optional<UUID> key = store.flatMap(_ -> tables.deletions().start(id, now));
         if (key.isEmpty()) {
             return IDLE;
         }

@@ -27,11 +27,11 @@ public record PieceJobs(PieceTables tables, StoreConnector connector, StripeRead
     public List<Job> create(PieceMover mover, RepairDelays delays, DeletionGuards guards) {
         SpacesToMove toMove = new SpacesToMove(tables);
         return List.of(
-                new ParallelJob<>(CHECK, now -> tables.stores().owners(store -> true),
+                new ParallelJob<>(CHECK, _ -> tables.stores().owners(_ -> true),
                         id -> new StoreCheck(id, tables.stores(), connector, delays), executor, clock),
-                new ParallelJob<>(MOVE, now -> asOwners(toMove.next()),
+                new ParallelJob<>(MOVE, _ -> asOwners(toMove.next()),
                         space -> new SpaceMove(space, tables.policies(), mover), executor, clock),
-                new ParallelJob<>(SCRUB, now -> tables.stores().owners(StoreScrub::appliesTo),
+                new ParallelJob<>(SCRUB, _ -> tables.stores().owners(StoreScrub::appliesTo),
                         id -> new StoreScrub(id, tables, reader, connector), executor, clock),
                 new ParallelJob<>(REPAIR, now -> asOwners(tables.pieces().spacesToRepair(toEvacuate(delays, now))),
                         space -> new SpaceRepair(space, tables, reader, writer, delays), executor, clock),

@@ -117,7 +117,7 @@ public final class PieceMover {
             try {
                 if (source == null) {
                     source = objectReader.openStored(object.root(),
-                            pieceReader.of(object.space(), root -> object.pin()));
+                            pieceReader.of(object.space(), _ -> object.pin()));
                 }
                 if (stripe < set.stripes(source.size())) {
                     tables.pieces().stripe(set, stripe).ifPresentOrElse(this::verify,
@@ -194,7 +194,7 @@ public final class PieceMover {
             Map<Integer, Piece> pieces = new LinkedHashMap<>();
             result.written().forEach(piece -> pieces.put(piece.number(), piece));
             List<Piece> all = coded.keySet().stream().map(number ->
-                    pieces.computeIfAbsent(number, unplaced -> Piece.of(number, coded.get(number)))).toList();
+                    pieces.computeIfAbsent(number, _ -> Piece.of(number, coded.get(number)))).toList();
             tables.pieces().add(new Stripe(set, stripe, all), clock.instant());
         }
 

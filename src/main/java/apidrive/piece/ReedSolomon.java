@@ -16,7 +16,7 @@ import java.util.Map;
 record ReedSolomon(int data) {
     /** Returns the size of each piece of a stripe with this number of bytes. */
     int pieceBytes(int stripeBytes) {
-        return (stripeBytes + data - 1) / data;
+        return Math.ceilDiv(stripeBytes, data);
     }
 
     /** Cuts a stripe into data pieces of equal size, padded with zeros, and appends {@code parity} pieces. */

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import apidrive.directory.features.store.ObjectStoreSums;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 
 /**
@@ -35,7 +34,7 @@ final class SpacesToMove {
     private void compareNextPage() {
         List<ObjectStoreSums.OfSpace> page = tables.sums().after(after);
         boolean isLast = page.size() < ObjectStoreSums.PAGE;
-        int last = isLast ? Integer.MAX_VALUE : Iterables.getLast(page).space();
+        int last = isLast ? Integer.MAX_VALUE : page.getLast().space();
         misplaced.subSet(after, false, last, true).clear();
         page.stream().filter(space -> space.storedBytes() != space.wantedBytes())
                 .forEach(space -> misplaced.add(space.space()));

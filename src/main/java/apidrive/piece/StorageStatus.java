@@ -154,7 +154,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
     private int survivedLosses() {
         Stream<Layout> pieces = report.layouts().stream().filter(layout -> !layout.isInObjectStore());
         Stream<Layout> chunks = Stream.of(Layout.copies(Location.SERVERS, chunkCopies))
-                .filter(layout -> report.chunkBytes() > 0);
+                .filter(_ -> report.chunkBytes() > 0);
         return Stream.concat(chunks, pieces).mapToInt(this::spare).min().orElse(spare(layout()));
     }
 

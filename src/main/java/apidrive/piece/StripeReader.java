@@ -82,7 +82,7 @@ public final class StripeReader {
 
     private Optional<byte[]> tryFetch(Piece piece) {
         try {
-            return piece.place().flatMap(place -> fetch(piece));
+            return piece.place().flatMap(_ -> fetch(piece));
         } catch (ProblemException e) {
             LOG.debug("a store did not return a piece: {}", e.problem().title());
             if (piece.isAvailable()) {  // its health checks pass, so the scrub must find out what is wrong

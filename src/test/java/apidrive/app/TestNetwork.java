@@ -98,7 +98,7 @@ public final class TestNetwork implements AutoCloseable {
             Map<String, Set<NodeId>> holders = new HashMap<>();
             for (int node = 0; node < size(); node++) {
                 for (String chunk : databases.get(node).texts("SELECT id || ' ' || copies FROM apidrive.chunk")) {
-                    holders.computeIfAbsent(chunk, any -> new HashSet<>()).add(ids.get(node));
+                    holders.computeIfAbsent(chunk, _ -> new HashSet<>()).add(ids.get(node));
                 }
             }
             holders.forEach((chunk, actual) -> {
@@ -128,7 +128,7 @@ public final class TestNetwork implements AutoCloseable {
         if (common.containsKey("network-key-file") && !common.containsKey("directory-jdbc-url")) {
             directory = TestDatabase.forDirectory();
         }
-        List<Integer> ports = IntStream.range(0, size).map(number -> Ports.next()).boxed().toList();
+        List<Integer> ports = IntStream.range(0, size).map(_ -> Ports.next()).boxed().toList();
         List<String> urls = ports.stream().map(port -> "http://127.0.0.1:" + port).toList();
         for (int number = 0; number < size; number++) {
             String own = urls.get(number);

@@ -131,7 +131,7 @@ public final class TestNode implements AutoCloseable {
         server.setHandler(context);
         server.setErrorHandler(new ErrorPage());
         server.setRequestLog((request, response) ->
-                requests.computeIfAbsent(request.getHttpURI().getPath(), path -> new LongAdder())
+                requests.computeIfAbsent(request.getHttpURI().getPath(), _ -> new LongAdder())
                 .increment());
         try {
             server.start();

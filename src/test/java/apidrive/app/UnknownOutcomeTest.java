@@ -101,7 +101,7 @@ class UnknownOutcomeTest {
 
         assertUnknown(() -> database.run(connection -> Sql.run(connection, write)));
         assertUnknown(() -> database.update(write));
-        assertUnknown(() -> database.first(write, row -> true));
+        assertUnknown(() -> database.first(write, _ -> true));
     }
 
     @ParameterizedTest

@@ -158,7 +158,7 @@ class ScheduleIT {
         administrator(node).put(FILES + "public/lost", "these bytes get lost").ok();
         node.database().loseChunk(Chunk.of("these bytes get lost".getBytes(UTF_8)).id());
 
-        IntStream.range(0, 3).forEach(day -> pass(Duration.ofDays(1)));
+        IntStream.range(0, 3).forEach(_ -> pass(Duration.ofDays(1)));
 
         assertThat(admin.read("backup-plan")).contains("public/lost");
         assertThat(points()).containsExactly(4L, 3L, 1L);

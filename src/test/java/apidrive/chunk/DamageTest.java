@@ -164,7 +164,7 @@ class DamageTest {
                 + "(SELECT tableoid FROM apidrive.chunk_data)", row -> row.getString(1)).orElseThrow();
         superuser.update("CREATE EXTENSION pg_buffercache");
         await().until(() -> superuser.first("SELECT FROM pg_buffercache_evict_relation(?::regclass) "
-                + "WHERE buffers_skipped = 0", row -> true, name).isPresent());
+                + "WHERE buffers_skipped = 0", _ -> true, name).isPresent());
         PageFiles.flipBit(superuser, name);
         ChunkPages pages = new ChunkPages(URI.create("http://node"));
         Database watched = new Database(database.runner()).withLimit(new DamageWatch(pages::recordDamage));

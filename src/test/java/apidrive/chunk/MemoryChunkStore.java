@@ -231,7 +231,7 @@ public final class MemoryChunkStore implements ChunkStore, Inventory {
 
             @Override
             public Instant markUnreachable(UUID pin, Instant now) {
-                return silentOwners.computeIfAbsent(pin.getMostSignificantBits(), owner -> now);
+                return silentOwners.computeIfAbsent(pin.getMostSignificantBits(), _ -> now);
             }
 
             @Override

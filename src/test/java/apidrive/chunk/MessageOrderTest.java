@@ -66,14 +66,14 @@ class MessageOrderTest {
                     messages.add(() ->
                             store.put(List.of(peerCopy(one, 3, Instant.EPOCH, Set.of(pin))), MONTH.from(NOON)));
                     if (!isDeleted) {
-                        kept.computeIfAbsent(one.id(), id -> new HashSet<>()).add(pin);
+                        kept.computeIfAbsent(one.id(), _ -> new HashSet<>()).add(pin);
                     }
                 }
                 if (isDeleted) {
                     messages.add(() -> releases.add(List.of(pin), NOON));
                 }
             }
-            IntStream.range(0, OBJECTS).forEach(i -> messages.add(this::deleteReleased));
+            IntStream.range(0, OBJECTS).forEach(_ -> messages.add(this::deleteReleased));
             messages.addAll(List.copyOf(messages));
             Collections.shuffle(messages, random);
             messages.forEach(Runnable::run);

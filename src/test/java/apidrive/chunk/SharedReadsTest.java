@@ -70,7 +70,7 @@ class SharedReadsTest {
         store.holdReads();
         waiting.add(clients.submit(() -> reads.get(Set.of(id(0)))));
         store.awaitRead();
-        IntStream.range(0, 10).forEach(i -> waiting.add(clients.submit(() -> reads.get(Set.of(id(1))))));
+        IntStream.range(0, 10).forEach(_ -> waiting.add(clients.submit(() -> reads.get(Set.of(id(1))))));
         await().until(() -> reads.waiting() == 10);
         store.letReadThrough(ALL);
         for (Future<?> one : waiting) {

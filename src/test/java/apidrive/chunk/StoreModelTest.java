@@ -90,7 +90,7 @@ class StoreModelTest {
         Lease.Term term = MONTH.from(now);
         switch (random.nextInt(9)) {
             case 0, 1, 2, 3 -> {
-                List<Put> puts = IntStream.range(0, 1 + random.nextInt(12)).mapToObj(i -> put(now)).toList();
+                List<Put> puts = IntStream.range(0, 1 + random.nextInt(12)).mapToObj(_ -> put(now)).toList();
                 assertThat(store.put(puts, term)).as(step).isEqualTo(model.put(puts, term));
             }
             case 4 -> {
@@ -178,7 +178,7 @@ class StoreModelTest {
     }
 
     private Set<UUID> pins() {
-        return IntStream.range(0, 1 + random.nextInt(3)).mapToObj(i -> pin()).collect(Collectors.toSet());
+        return IntStream.range(0, 1 + random.nextInt(3)).mapToObj(_ -> pin()).collect(Collectors.toSet());
     }
 
     private UUID pin() {

@@ -82,7 +82,7 @@ class EncryptionIT {
 
     @AfterEach
     void resetProxy() {
-        proxy.refused = line -> false;
+        proxy.refused = _ -> false;
         proxy.lie = body -> body;
         proxy.traffic.clear();
     }
@@ -176,7 +176,7 @@ class EncryptionIT {
 
         bytes[0]++;
         Files.setLastModifiedTime(Files.write(file, bytes), time);
-        proxy.refused = line -> false;
+        proxy.refused = _ -> false;
         ada.ok("cp", file, space);
         assertThat(startedUploads()).isEqualTo(2);
         assertThat(String.join("", proxy.traffic).contains("filename " + base64("film"))).isFalse();
@@ -462,7 +462,6 @@ class EncryptionIT {
         return out.toString(UTF_8);
     }
 
-    /** The text of all rows of all tables; binary values are hexadecimal. */
     /** Returns all rows as text, except the full chunks of large files, which are slow to read. */
     private static String rows(TestDatabase database) {
         return database.texts("SELECT schemaname || '.' || tablename FROM pg_tables "

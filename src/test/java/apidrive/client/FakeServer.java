@@ -152,7 +152,7 @@ public final class FakeServer implements AutoCloseable {
             if (!interceptor.on(route, exchange)) {
                 route(route, body, exchange);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             exchange.close();
         } catch (IOException e) {
             exchange.close();

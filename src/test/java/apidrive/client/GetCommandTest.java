@@ -51,7 +51,7 @@ class GetCommandTest {
     @BeforeEach
     void put() throws Exception {
         Path file = Files.write(folder.resolve("film.bin"), DATA);
-        servers = IntStream.range(0, 3).mapToObj(i -> FakeServer.start()).toList();
+        servers = IntStream.range(0, 3).mapToObj(_ -> FakeServer.start()).toList();
         List<Object> arguments = new ArrayList<>(List.of("put", file, "--quiet"));
         servers.forEach(server -> arguments.addAll(List.of("--server", server.url())));
         assertThat(Cli.run(arguments.toArray()).code()).isZero();
@@ -218,7 +218,7 @@ class GetCommandTest {
                     exchange.getResponseBody().write(0);  // keeps the connection alive, but never completes the chunk
                     exchange.getResponseBody().flush();
                 }
-            } catch (IOException e) {
+            } catch (IOException _) {
                 aborted.incrementAndGet();
             }
             return true;

@@ -6,6 +6,7 @@ import static apidrive.testing.TestFiles.storeObject;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -256,7 +257,7 @@ class ObjectCommandsTest {
         String url = Cli.run("put", "--object", file, "--server", node.uri(""), "--json").file().text("Url")
                 .orElseThrow();
         Path manifest = folder.resolve("a.apidrive");
-        try (var in = new java.net.URL(url + ".apidrive").openStream()) {
+        try (var in = URI.create(url + ".apidrive").toURL().openStream()) {
             Files.copy(in, manifest);
         }
         assertThat(Cli.run("get", manifest, "--out", folder.resolve("back")).code()).isZero();

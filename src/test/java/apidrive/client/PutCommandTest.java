@@ -35,7 +35,7 @@ class PutCommandTest {
     @BeforeEach
     void start() throws Exception {
         file = Files.write(folder.resolve("film.bin"), DATA);
-        servers = IntStream.range(0, 4).mapToObj(i -> FakeServer.start()).toList();
+        servers = IntStream.range(0, 4).mapToObj(_ -> FakeServer.start()).toList();
     }
 
     @AfterEach

@@ -228,7 +228,7 @@ class RealNetworkIT {
         Map<String, Set<URI>> holders = new HashMap<>();
         for (TestNode node : nodes) {
             URI url = node.uri("/api/drive/retrieve");
-            ids(node).forEach(id -> holders.computeIfAbsent(id, any -> new HashSet<>()).add(url));
+            ids(node).forEach(id -> holders.computeIfAbsent(id, _ -> new HashSet<>()).add(url));
         }
         return holders;
     }

@@ -26,9 +26,9 @@ final class RecordingProxy implements AutoCloseable {
     /** One text per request: the request line, then the headers and the bodies of request and response. */
     final Queue<String> traffic = new ConcurrentLinkedQueue<>();
     /** Chooses by their request line the requests that get the answer 403. */
-    volatile Predicate<String> refused = line -> false;
+    volatile Predicate<String> refused = _ -> false;
     /** Chooses by their request line the requests that reach the node, but whose answers are lost. */
-    volatile Predicate<String> unanswered = line -> false;
+    volatile Predicate<String> unanswered = _ -> false;
     /** Changes the bodies of responses. */
     volatile UnaryOperator<String> lie = body -> body;
     private final TestNode node;

@@ -30,7 +30,7 @@ class ReplicateCommandTest {
     void start() throws Exception {
         Path file = Files.write(folder.resolve("film.bin"), DATA);
         manifestPath = folder.resolve("film.bin.apidrive");
-        servers = IntStream.range(0, 4).mapToObj(i -> FakeServer.start()).toList();
+        servers = IntStream.range(0, 4).mapToObj(_ -> FakeServer.start()).toList();
         assertThat(Cli.run("put", file, "--server", servers.get(0).url(), "--server", servers.get(1).url(), "--copies",
                 2,
                 "--quiet").code()).isZero();

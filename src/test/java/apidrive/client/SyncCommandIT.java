@@ -566,7 +566,7 @@ class SyncCommandIT {
         try {
             stored.await();
             assertThat(sync(3, drive, local).err()).contains("still running");
-            first.children().filter(restarted -> isKilled).forEach(ProcessHandle::destroyForcibly);
+            first.children().filter(_ -> isKilled).forEach(ProcessHandle::destroyForcibly);
         } finally {
             first.destroy();
             first.waitFor();

@@ -29,7 +29,7 @@ class VerifyCommandTest {
     @BeforeEach
     void put() throws Exception {
         Path file = Files.write(folder.resolve("film.bin"), Cli.bytes(CHUNKS * Chunk.MAX_BYTES, 3));
-        servers = IntStream.range(0, 3).mapToObj(i -> FakeServer.start()).toList();
+        servers = IntStream.range(0, 3).mapToObj(_ -> FakeServer.start()).toList();
         List<Object> arguments = new ArrayList<>(List.of("put", file, "--quiet"));
         servers.forEach(server -> arguments.addAll(List.of("--server", server.url())));
         assertThat(Cli.run(arguments.toArray()).code()).isZero();

@@ -66,7 +66,7 @@ public abstract class RowsOnly {
         database.close();
     }
 
-    protected Caller person(String name) {
+    protected final Caller person(String name) {
         UUID account = new Accounts(runner)
                 .create(Accounts.Draft.person(name, Optional.empty(), Optional.empty()), ADMIN).id();
         new Spaces(runner).setQuota(name, Optional.of(1_000L), ADMIN);

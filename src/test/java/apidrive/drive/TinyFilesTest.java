@@ -58,7 +58,7 @@ class TinyFilesTest {
     @Test
     void objects_and_resumable_uploads_share_slots() {
         assertOneSlotHolds(i -> ada.put("/api/drive/object", "object " + i).is(201));
-        assertOneSlotHolds(i -> ada.post("/api/drive/upload", "tiny", "Tus-Resumable", "1.0.0", "Upload-Length", "4",
+        assertOneSlotHolds(_ -> ada.post("/api/drive/upload", "tiny", "Tus-Resumable", "1.0.0", "Upload-Length", "4",
                 "Upload-Metadata", "private", "Content-Type", "application/offset+octet-stream").is(201));
     }
 

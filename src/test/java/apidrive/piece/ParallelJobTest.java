@@ -88,8 +88,8 @@ class ParallelJobTest {
     /** The first letter of a key is its owner. */
     private ParallelJob<String> job(int maxRunning, String... keys) {
         return new ParallelJob<>(new ParallelJob.Settings("test", "test", maxRunning),
-                at -> Maps.toMap(List.of(keys), key -> key.charAt(0)),
-                key -> at -> {
+                _ -> Maps.toMap(List.of(keys), key -> key.charAt(0)),
+                key -> _ -> {
                     if (key.equals("failing")) {
                         throw new IllegalStateException("failed");
                     }

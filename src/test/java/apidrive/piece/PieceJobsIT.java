@@ -109,7 +109,7 @@ class PieceJobsIT {
         space.stores.forEach(store -> store.afterGet = stall::acquireUninterruptibly);
 
         CompletableFuture<List<Integer>> downloads = CompletableFuture.supplyAsync(() ->
-                TestClient.concurrently(permits + 1, number -> space.read(file).length));
+                TestClient.concurrently(permits + 1, _ -> space.read(file).length));
         releaseWhenOneWaits(stall);
 
         assertThat(downloads.join()).containsOnly(SMALL.length);

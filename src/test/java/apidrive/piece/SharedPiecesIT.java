@@ -73,7 +73,7 @@ class SharedPiecesIT {
         passWindow();
         assertThat(read("bob")).isEqualTo(DATA);
 
-        ofAda.forEach(store -> space.addServer());
+        ofAda.forEach(_ -> space.addServer());
         passWindow();
         passWindow();
         assertThat(ofAda).allMatch(store -> store.keys().isEmpty());
@@ -142,7 +142,7 @@ class SharedPiecesIT {
     }
 
     private void giveBobStores() {
-        ofAda.forEach(store -> space.addStore("bob"));
+        ofAda.forEach(_ -> space.addStore("bob"));
         space.setPolicy("bob", new StoragePolicy(TWO_PLUS_ONE, 0, Duration.ZERO));
     }
 

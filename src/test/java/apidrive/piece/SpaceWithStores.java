@@ -89,9 +89,9 @@ final class SpaceWithStores implements AutoCloseable {
             stores.stream().filter(store -> store.id.equals(address.id())).findFirst().orElseThrow();
     private final StripeReader stripes = new StripeReader(tables.pieces(), connector, () -> now);
     private final StripeWriter writer = new StripeWriter(tables.deletions(), connector, Runnable::run);
-    private final LargePieces large = tables.large(address -> null, Runnable::run, () -> now);
+    private final LargePieces large = tables.large(_ -> null, Runnable::run, () -> now);
     private final PieceReader reader =
-            new PieceReader(tables.sets(), tables.pieces(), stripes, large, root -> false, Runnable::run);
+            new PieceReader(tables.sets(), tables.pieces(), stripes, large, _ -> false, Runnable::run);
     final PieceMover mover = new PieceMover(tables, objects, reader, stripes, writer, large, () -> now);
 
     SpaceWithStores(int storeCount) {

@@ -99,7 +99,7 @@ public class Browser implements AutoCloseable {
     public void await(Supplier<String> what, BooleanSupplier condition) {
         new WebDriverWait(driver, MAX_WAIT, POLL_INTERVAL).withMessage(what)
                 .ignoring(StaleElementReferenceException.class)  // the page was redrawn between finding and reading
-                .until(any -> holds(condition));
+                .until(_ -> holds(condition));
     }
 
     /** Chromium aborts a command if the page is left meanwhile. Selenium has no exception of its own for that. */

@@ -79,7 +79,7 @@ public final class TestDesktop implements AutoCloseable {
     public static List<Path> pieces(Path folder) {
         try (Stream<Path> files = Files.walk(folder.resolve("pieces"), 3)) {
             return files.filter(file -> folder.relativize(file).getNameCount() == 4).toList();
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             assertThat(folder.resolve("pieces")).isDirectory();
             return pieces(folder);  // a file was deleted meanwhile
         }

@@ -141,7 +141,7 @@ class FilesPageSpeed {
     }
 
     private static List<Double> open(PageBrowser browser) {
-        return IntStream.range(0, WARM_UP + SAMPLES).mapToObj(round -> {
+        return IntStream.range(0, WARM_UP + SAMPLES).mapToObj(_ -> {
             browser.driver.executeAsyncScript(OPEN, "#files/ada/", 1);
             return ((Number) browser.driver.executeAsyncScript(OPEN, "#files/ada/many/", LISTED_FILES)).doubleValue();
         }).toList().subList(WARM_UP, WARM_UP + SAMPLES);
@@ -178,6 +178,6 @@ class FilesPageSpeed {
     private static void print(String what, List<Double> values) {
         List<Double> sorted = values.stream().sorted().toList();
         System.out.printf(Locale.ROOT, "| %s | %.2f (%.2f–%.2f) |%n", what, sorted.get(sorted.size() / 2),
-                sorted.get(0), sorted.get(sorted.size() - 1));
+                sorted.get(0), sorted.getLast());
     }
 }

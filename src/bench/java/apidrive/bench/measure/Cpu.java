@@ -61,7 +61,7 @@ public record Cpu(long client, long server, long compilers, long database) {
         private static boolean isCompiler(Path thread) {
             try {
                 return COMPILER.matcher(Files.readString(thread.resolve("comm"))).lookingAt();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return false;  // the thread has exited
             }
         }
@@ -99,7 +99,7 @@ public record Cpu(long client, long server, long compilers, long database) {
             try {
                 String line = Files.readString(process.resolve("stat"));
                 return line.substring(line.lastIndexOf(')') + 2).split(" ");
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return new String[0];
             }
         }

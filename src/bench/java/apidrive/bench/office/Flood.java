@@ -53,7 +53,7 @@ final class Flood {
                     answers.merge(Integer.toString(connection.status(request)), 1, Integer::sum);
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             answers.merge("closed", 1, Integer::sum);
         }
     }

@@ -68,22 +68,22 @@ final class FloodedRoutes {
                 "Access-Control-Request-Headers", repeat(100, "h%d,") + "h");
         return inTurn(
                 number -> get(OWN, Map.of("Authorization", "Bearer " + number)),
-                number -> get(OWN + "tree/0/"),
-                number -> get(API + "account"),
-                number -> get(API + "chunk/" + chunk),
-                number -> get(API + "openapi.json", Map.of()),
-                number -> get("/docs/reference/routes.html", Map.of()),
-                number -> List.of(dav("PROPFIND", "tree/0/", "Depth", "1")),
-                number -> List.of(owner.request("OPTIONS", "/s3/tree/0", preflight, FileStore.TYPE, new byte[0])));
+                _ -> get(OWN + "tree/0/"),
+                _ -> get(API + "account"),
+                _ -> get(API + "chunk/" + chunk),
+                _ -> get(API + "openapi.json", Map.of()),
+                _ -> get("/docs/reference/routes.html", Map.of()),
+                _ -> List.of(dav("PROPFIND", "tree/0/", "Depth", "1")),
+                _ -> List.of(owner.request("OPTIONS", "/s3/tree/0", preflight, FileStore.TYPE, new byte[0])));
     }
 
     private Flood.Requests transfers() {
         return inTurn(
                 number -> List.of(put("small/" + number, random(4_096))),
                 number -> List.of(put("large/" + number, random(LARGE_BYTES))),
-                number -> get(OWN + "download"),
-                number -> List.of(signed("PUT", API + "chunk", FileStore.TYPE, random(65_536))),
-                number -> List.of(signed("POST", API + "batch/store", Format.BSON_TYPE, batch())));
+                _ -> get(OWN + "download"),
+                _ -> List.of(signed("PUT", API + "chunk", FileStore.TYPE, random(65_536))),
+                _ -> List.of(signed("POST", API + "batch/store", Format.BSON_TYPE, batch())));
     }
 
     private Flood.Requests heavy() {
@@ -91,38 +91,38 @@ final class FloodedRoutes {
         byte[] namespaces = ("<propfind xmlns='DAV:'" + repeat(2_000, " xmlns:n%d='n'") + ">" + "<a/>".repeat(8_000)
                 + "</propfind>").getBytes(UTF_8);
         return inTurn(
-                number -> List.of(owner.search("file")),
+                _ -> List.of(owner.search("file")),
                 number -> List.of(put("pictures/" + number, numbered(picture, number)),
                         get(OWN + "pictures/" + number + "?thumbnail=96").get(0)),
-                number -> get(OWN + "noise.png?thumbnail=" + NOISE_PIXELS),
-                number -> get(OWN + "tree/0/?zip"),
-                number -> get(OWN + "tree/?recursive&limit=1000"),
-                number -> get(API + "storage/spaces/ada"),
+                _ -> get(OWN + "noise.png?thumbnail=" + NOISE_PIXELS),
+                _ -> get(OWN + "tree/0/?zip"),
+                _ -> get(OWN + "tree/?recursive&limit=1000"),
+                _ -> get(API + "storage/spaces/ada"),
                 number -> List.of(copy("tree/0/", "copy" + number + "/")),
                 number -> List.of(owner.request(Protocol.DAV, "MKCOL", "old" + number),
                         dav("MOVE", "old" + number + "/", "Destination", Protocol.DAV.root + "new" + number + "/")),
-                number -> List.of(signed("POST", API + "batch/renew", Format.BSON_TYPE, renewals)),
-                number -> List.of(owner.s3("POST", "tree?delete=", "<Delete>" + invalidKeys + "</Delete>")),
-                number -> List.of(signed("PROPFIND", Protocol.DAV.root, "application/xml", namespaces)));
+                _ -> List.of(signed("POST", API + "batch/renew", Format.BSON_TYPE, renewals)),
+                _ -> List.of(owner.s3("POST", "tree?delete=", "<Delete>" + invalidKeys + "</Delete>")),
+                _ -> List.of(signed("PROPFIND", Protocol.DAV.root, "application/xml", namespaces)));
     }
 
     private Flood.Requests passwords() {
         return inTurn(
-                number -> post(API + "jwt", "Name", "ada", "Password", SpaceClient.PASSWORD),
+                _ -> post(API + "jwt", "Name", "ada", "Password", SpaceClient.PASSWORD),
                 number -> post(API + "jwt", "Name", "unknown" + number, "Password", "wrong"),
-                number -> post(API + "jwt", "Name", Employee.name(0), "Password", "wrong"),
-                number -> get(link, Map.of("Authorization", "Basic "
+                _ -> post(API + "jwt", "Name", Employee.name(0), "Password", "wrong"),
+                _ -> get(link, Map.of("Authorization", "Basic "
                         + Base64.getEncoder().encodeToString((":" + SpaceClient.PASSWORD).getBytes(UTF_8)))),
-                number -> List.of(newLink()));
+                _ -> List.of(newLink()));
     }
 
     private Flood.Requests administrationAndPeers() {
         return inTurn(
-                number -> post("/api/admin/session", "Token", "wrong"),
-                number -> get("/metrics", Map.of()),
-                number -> get("/health/ready", Map.of()),
-                number -> post("/api/peer/ping", "From", "stranger"),
-                number -> List.of(
+                _ -> post("/api/admin/session", "Token", "wrong"),
+                _ -> get("/metrics", Map.of()),
+                _ -> get("/health/ready", Map.of()),
+                _ -> post("/api/peer/ping", "From", "stranger"),
+                _ -> List.of(
                         owner.request("POST", "/api/peer/exchange", forgedSignature, FileStore.TYPE, new byte[0])));
     }
 

@@ -38,7 +38,7 @@ final class Memory {
         try {
             Matcher line = PSS.matcher(Files.readString(Path.of("/proc", Long.toString(process), "smaps_rollup")));
             return line.find() ? Long.parseLong(line.group(1)) / 1024.0 : 0;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return 0;  // the process has exited
         }
     }

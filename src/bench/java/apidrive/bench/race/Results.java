@@ -50,7 +50,7 @@ record Results(List<Entrant> entrants, List<Lane> lanes, Memory memory) {
             Optional<Memory.Sample> peak = memory.peak(entrant.name());
             table.row(entrant.name(), entrant.flushes(), flushes.getOrDefault(entrant.name(), ""),
                     peak.map(sample -> Markdown.format("%.0f", sample.total())).orElse(""),
-                    peak.filter(sample -> entrant instanceof ApiDrive)
+                    peak.filter(_ -> entrant instanceof ApiDrive)
                             .map(sample -> Markdown.format("%.0f", sample.total() - sample.servers())).orElse(""),
                     entrant instanceof ApiDrive && peak.isPresent() ? compilerShare(entrant) : "");
         }

@@ -53,7 +53,7 @@ public final class NodeNetwork {
         this.testbed = testbed;
         this.name = name;
         this.ack = ack;
-        this.ports = IntStream.range(0, size).map(number -> Ports.next()).boxed().toList();
+        this.ports = IntStream.range(0, size).map(_ -> Ports.next()).boxed().toList();
         for (int number = 0; number < size; number++) {
             databases.add(name + "_" + number);
             nodes.add(node(number));
@@ -131,7 +131,7 @@ public final class NodeNetwork {
 
     /** Stops the last node permanently. */
     public void loseLast() throws Exception {
-        nodes.get(nodes.size() - 1).get().close();
+        nodes.getLast().get().close();
     }
 
     /** Copies on all nodes but the last. */

@@ -56,7 +56,7 @@ public final class ServerProcess implements AutoCloseable {
             try (HttpConnection connection = new HttpConnection(port)) {
                 connection.exchange(request);
                 return Optional.of(port);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return Optional.empty();
             }
         });

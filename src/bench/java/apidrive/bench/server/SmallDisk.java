@@ -52,7 +52,7 @@ public final class SmallDisk implements AutoCloseable {
             for (int step = STEP; step > 0; ) {
                 try {
                     out.write(zeros.clear().limit(step));
-                } catch (IOException e) {
+                } catch (IOException _) {
                     step /= 2;  // less than this is free
                 }
             }

@@ -107,7 +107,7 @@ public final class MemberScale {
     public static MemberExchange exchange(SimNetwork network, MemberTable table, int key) {
         RejectionCounts rejections = new RejectionCounts();
         LocalMember self = new LocalMember(SimKeys.get(key), SimNetwork.NAME, SimNode.profile(key), 0, table,
-                announcement -> { });
+                _ -> { });
         Swim swim = new Swim(network.settings, self, table, Optional::of, rejections, new SplittableRandom(key),
                 () -> LoadReport.NONE, 0);
         return new MemberExchange(swim, table, Optional::of, rejections);

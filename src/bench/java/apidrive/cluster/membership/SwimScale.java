@@ -94,7 +94,7 @@ final class SwimScale {
         for (SimNode node : network.nodes) {
             node.traffic.reset();
             node.table.onChange((id, member) -> member.filter(changed -> changed.observed() == ObservedState.DEAD
-                    && changed.since().isZero() && !id.equals(victim.key.id())).ifPresent(dead -> row.deaths++));
+                    && changed.since().isZero() && !id.equals(victim.key.id())).ifPresent(_ -> row.deaths++));
         }
         network.run((double) PROBES / row.toAll.length / network.nodes.size());
         row.probes += network.nodes.stream().mapToLong(node -> node.traffic.probes).sum();

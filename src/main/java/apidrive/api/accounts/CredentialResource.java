@@ -90,7 +90,7 @@ public final class CredentialResource {
             throw MALFORMED.because("an access key is for your own space or that of your group; for another space, "
                     + "create an app password");
         }
-        Optional<String> path = fields.text("Path").or(() -> fields.text("Space").map(any -> ""));
+        Optional<String> path = fields.text("Path").or(() -> fields.text("Space").map(_ -> ""));
         return new CredentialLimit(path.map(text -> limits.require(FilePath.parse(space, text).asFolder(), owner)),
                 fields.text("Access").map(CredentialLimit.Access::parse).orElse(CredentialLimit.Access.ALL));
     }

@@ -53,7 +53,7 @@ public final class ReviewResource {
         Map<UUID, Share> byId = shares.byId(page.stream().map(ReviewItem::target).toList());
         return new Document()
                 .with("Entries", page.stream().map(item -> describe(item, byId.get(item.target()))).toList())
-                .with("Next", page.size() < Reviews.PAGE ? null : Long.toString(page.get(page.size() - 1).number()));
+                .with("Next", page.size() < Reviews.PAGE ? null : Long.toString(page.getLast().number()));
     }
 
     @POST

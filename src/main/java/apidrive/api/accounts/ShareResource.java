@@ -112,9 +112,9 @@ public final class ShareResource {
                 .only("Rights", "EndsAt", "Password", "MaxDownloads", "Note", "Label", "HidesDownload");
         Share share = updates.update(Fields.id(id), new ShareUpdates.Update(
                 fields.texts("Rights").map(ShareResource::rights),
-                Optional.of(fields.future("EndsAt", clock.instant())).filter(end -> fields.has("EndsAt")),
-                Optional.of(password(fields)).filter(password -> fields.has("Password")),
-                Optional.of(maxDownloads(fields)).filter(limit -> fields.has("MaxDownloads")),
+                Optional.of(fields.future("EndsAt", clock.instant())).filter(_ -> fields.has("EndsAt")),
+                Optional.of(password(fields)).filter(_ -> fields.has("Password")),
+                Optional.of(maxDownloads(fields)).filter(_ -> fields.has("MaxDownloads")),
                 presentation(fields)), caller);
         return describe(share, shares.secret(share, caller), shares.accessOf(caller));
     }

@@ -169,13 +169,13 @@ public final class SignInResource {
     private Document describe(Optional<Identity> identity, Optional<String> cookie) {
         String name = identity.map(Identity::name).orElse(null);
         boolean needsFactor = identity.isEmpty() && cookie.flatMap(sessions::authenticateForSetUp).isPresent();
-        Optional<Account> account = identity.flatMap(Identity::account).map(id -> accounts.get(name));
+        Optional<Account> account = identity.flatMap(Identity::account).map(_ -> accounts.get(name));
         return new Document().with("Name", name).with("Account", account.map(Account::name).orElse(null))
                 .with("AccountId", account.map(one -> one.id().toString()).orElse(null))
                 .with("DisplayName", account.map(Account::displayName).orElse(name))
                 .with("IsAdministrator", identity.filter(Identity::isAdministrator).isPresent())
                 .with("IsSession", identity.flatMap(Identity::session).isPresent())
-                .with("Csrf", cookie.filter(any -> identity.isPresent() || needsFactor).map(AuthHeaders::csrfToken)
+                .with("Csrf", cookie.filter(_ -> identity.isPresent() || needsFactor).map(AuthHeaders::csrfToken)
                         .orElse(null))
                 .with("NeedsSecondFactor", needsFactor).with("SendsMail", mail.mailer().hasServer())
                 .with("PublicAccess", authenticator.publicAccess().text())

@@ -58,7 +58,7 @@ public final class HistoryResource {
         StreamingOutput stream = out -> admission.awaitWithoutPlace(() -> {
             try {
                 send(out, shutdown);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             } catch (IOException e) {
                 LOG.debug("client closed the event stream", e);

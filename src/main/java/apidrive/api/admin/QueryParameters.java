@@ -14,7 +14,7 @@ public final class QueryParameters {
 
     /** Parses a page size and clamps it to the range 1 to 1,000. Throws MALFORMED. */
     public static int limit(String text) {
-        return (int) Math.max(1, Math.min(MAX_ROWS, number("limit", text)));
+        return Math.clamp(number("limit", text), 1, MAX_ROWS);
     }
 
     /** Parses the parameter {@code name} as a whole number. Throws MALFORMED. */

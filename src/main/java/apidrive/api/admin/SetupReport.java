@@ -28,7 +28,7 @@ public record SetupReport(NodeConfig config, String host, String contextPath, Op
     }
 
     private Optional<Document> accessLog() {
-        return tomcat.filter(TomcatSettings::logsUrls).map(settings -> warning("access-log",
+        return tomcat.filter(TomcatSettings::logsUrls).map(_ -> warning("access-log",
                 "Tomcat’s access log records the secrets of links",
                 "Anyone who reads that log can open the shared files. Remove the AccessLogValve from server.xml, "
                 + "restart Tomcat, and delete the old access logs."));

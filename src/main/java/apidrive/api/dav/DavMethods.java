@@ -104,14 +104,14 @@ public final class DavMethods {
 
     private Answer dispatch(DavRequest request) throws IOException {
         return switch (request.http().getMethod()) {
-            case "GET", "HEAD" -> files.get(request, version -> { });
-            case "PUT" -> files.put(request, Precondition.NONE, version -> { });
+            case "GET", "HEAD" -> files.get(request, _ -> { });
+            case "PUT" -> files.put(request, Precondition.NONE, _ -> { });
             case "MKCOL" -> files.createFolder(request);
             case "DELETE" -> files.delete(request);
             case "COPY" -> files.transfer(request, false);
             case "MOVE" -> files.transfer(request, true);
             case "PROPFIND" -> new Propfind(request).answer();
-            case "PROPPATCH" -> proppatch.answer(request, PropertyUpdate.readAll(request.http()), name -> true);
+            case "PROPPATCH" -> proppatch.answer(request, PropertyUpdate.readAll(request.http()), _ -> true);
             case "LOCK" -> locks.lock(request);
             case "UNLOCK" -> locks.unlock(request);
             default -> throw request.notAllowed("WebDAV has no such method");

@@ -138,9 +138,9 @@ public final class DavRequest {
     public Precondition condition(FilePath target) {
         if (target.isFolder()) {
             // Read before the transaction, so a change below the folder can still come between the two.
-            String tag = header("If-Match").or(() -> header("If-None-Match")).flatMap(any -> tree.findVisible(target))
+            String tag = header("If-Match").or(() -> header("If-None-Match")).flatMap(_ -> tree.findVisible(target))
                     .map(tree::withTotal).flatMap(EntityTags::find).orElse(Conditions.FOLDER_TAG);
-            return current -> Conditions.require(http, Optional.of(tag), Optional.empty());
+            return _ -> Conditions.require(http, Optional.of(tag), Optional.empty());
         }
         return current -> {
             Conditions.require(http, current.map(EntityTags::of), current.map(FileVersion::storedAt));

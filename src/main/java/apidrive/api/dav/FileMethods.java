@@ -80,8 +80,8 @@ record FileMethods(Directory directory, ObjectResponder responder) {
         String tag = EntityTags.of(written.version());
         Answer answer = Answer.of(written.isNew() ? 201 : 204).with("ETag", tag).with("OC-ETag", tag)
                 .with("OC-FileId", written.file().entry().orElseThrow());
-        sent.modifiedAt().ifPresent(any -> answer.with(StatProperties.MTIME, "accepted"));
-        sent.createdAt().ifPresent(any -> answer.with(StatProperties.CTIME, "accepted"));
+        sent.modifiedAt().ifPresent(_ -> answer.with(StatProperties.MTIME, "accepted"));
+        sent.createdAt().ifPresent(_ -> answer.with(StatProperties.CTIME, "accepted"));
         return answer;
     }
 

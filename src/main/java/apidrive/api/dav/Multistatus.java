@@ -111,7 +111,7 @@ public final class Multistatus {
 
     /** Returns the response for a folder that has no other properties. */
     public String folder(String href) {
-        return response(href, name -> Optional.of(resourceType(true)).filter(type -> name.equals("d:resourcetype")));
+        return response(href, name -> Optional.of(resourceType(true)).filter(_ -> name.equals("d:resourcetype")));
     }
 
     /**

@@ -53,7 +53,7 @@ public record OneFile(DavMethods methods, FileAddresses addresses, Authenticator
         FilePath file = addresses.path(address, caller)
                 .orElseThrow(() -> FILE_NOT_FOUND.because("the file was deleted, or you no longer have access to it"));
         DavUrls urls = new DavUrls(http.getContextPath() + DavUrls.PREFIX + "/" + secret.text(),
-                name -> requireName(name, address, file), path -> address.name());
+                name -> requireName(name, address, file), _ -> address.name());
         String method = http.getMethod();
         if (!READING.contains(method) && !(WRITING.contains(method) && address.seenTag().isPresent())) {
             throw FORBIDDEN.because("this address can only " + (address.seenTag().isPresent() ? "read and save"
@@ -86,7 +86,7 @@ public record OneFile(DavMethods methods, FileAddresses addresses, Authenticator
 
     private Answer unlock(DavRequest request, Address address) throws IOException {
         Answer answer = methods.answer(request);
-        request.header(LockMethods.TOKEN_HEADER).flatMap(LockMethods::token).filter(token -> answer.status() == 204)
+        request.header(LockMethods.TOKEN_HEADER).flatMap(LockMethods::token).filter(_ -> answer.status() == 204)
                 .ifPresent(token -> addresses.noteUnlocked(address, token));
         return answer;
     }

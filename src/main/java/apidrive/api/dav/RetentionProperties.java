@@ -14,7 +14,7 @@ final class RetentionProperties {
             "{urn:apidrive}retain-until", lock -> lock.retainUntil().map(Instant::toString),
             "{urn:apidrive}retention-mode", lock -> lock.retention()
                     .map(retention -> LowerCase.of(retention.mode().name())),
-            "{urn:apidrive}legal-hold", lock -> Optional.of("true").filter(text -> lock.hasLegalHold()));
+            "{urn:apidrive}legal-hold", lock -> Optional.of("true").filter(_ -> lock.hasLegalHold()));
 
     private RetentionProperties() {
     }

@@ -43,7 +43,7 @@ final class LinkTransfer {
         }
         List<ByteRanges.Span> spans = answer.status() == HttpServletResponse.SC_PARTIAL_CONTENT
                 ? ByteRanges.parse(http.getHeader("Range"), size) : List.of(new ByteRanges.Span(0, size - 1));
-        boolean hasEnd = spans.get(spans.size() - 1).last() == size - 1;
+        boolean hasEnd = spans.getLast().last() == size - 1;
         unsent = spans.stream().mapToLong(ByteRanges.Span::length).sum();
         if (link.isLimited() && size > 0) {
             links.reserve(link, unsent, size);

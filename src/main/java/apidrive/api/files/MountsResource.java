@@ -61,7 +61,7 @@ public final class MountsResource {
         new Resources(database).forEachById(page.stream().filter(mount -> mount.target().isPresent()).map(Mount::id)
                 .toList(), caller, found -> targets.put(found.id(), found));
         return new Document().with("Mounts", page.stream().map(mount ->
-                        describe(mount, mount.target().map(target -> targets.get(mount.id())))))
+                        describe(mount, mount.target().map(_ -> targets.get(mount.id())))))
                 .with("Next", page.size() < rest.size() ? Long.toString(lastId) : null);
     }
 

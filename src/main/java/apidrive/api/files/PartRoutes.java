@@ -99,7 +99,7 @@ public record PartRoutes(SyncUploads uploads) {
             protected int readSome(byte[] into, int offset, int length) {
                 try {
                     return isBroken ? -1 : body.read(into, offset, length);
-                } catch (IOException e) {
+                } catch (IOException _) {
                     isBroken = true;
                     return -1;
                 }

@@ -85,7 +85,7 @@ public final class ServersResource {
                 filter(zone, state).and(member -> !onlyConfirmed || confirmed.contains(member.id()));
         NodeId first = after.isEmpty() ? NodeId.LOWEST
                 : NodeId.parse(after).orElseThrow(() -> MALFORMED.because("after is not a server's id"));
-        int maxRows = Math.max(1, Math.min(MAX_ROWS, QueryParameters.integer("limit", limit)));
+        int maxRows = Math.clamp(QueryParameters.integer("limit", limit), 1, MAX_ROWS);
         EntityTag tag = new EntityTag(salt + "-" + membership.table().revision()
                 + (onlyConfirmed ? "-" + confirmed.hashCode() : "") + (nearTo == null ? "" : "-" + today()), true);
         if (Conditions.isNotModified(request, '"' + tag.getValue() + '"')) {
@@ -146,7 +146,7 @@ public final class ServersResource {
                 if (page.size() < MemberTable.MAX_PAGE) {
                     return neighbourhood.chosen();
                 }
-                after = page.get(page.size() - 1).id();
+                after = page.getLast().id();
             }
         });
     }

@@ -34,7 +34,7 @@ final class Documentation {
             List.of(TablesExtension.create(), HeadingAnchorExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
     private static final HtmlRenderer CONTENT = HtmlRenderer.builder().extensions(EXTENSIONS).escapeHtml(true)
-            .attributeProviderFactory(context -> Documentation::makeScrollable).build();
+            .attributeProviderFactory(_ -> Documentation::makeScrollable).build();
     private static final HtmlRenderer MENU = HtmlRenderer.builder().build();
 
     /** The page's path below {@code /docs/} without a suffix, such as {@code start/try}. */

@@ -47,7 +47,7 @@ public final class PeerHandler implements Handler {
 
     @Override
     public Map<String, Set<String>> methods() {
-        return routes.keySet().stream().collect(Collectors.toMap(path -> path, path -> Set.of("POST")));
+        return routes.keySet().stream().collect(Collectors.toMap(path -> path, _ -> Set.of("POST")));
     }
 
     @Override

@@ -87,7 +87,7 @@ final class CrossOrigin {
     private Optional<CorsRule> rule() {
         String method = announcedMethod.orElse(http.getMethod());
         List<String> headers = announcedHeaders();
-        return origin.filter(any -> headers.size() <= MAX_HEADERS)
+        return origin.filter(_ -> headers.size() <= MAX_HEADERS)
                 .flatMap(page -> rules.stream().filter(rule -> rule.allows(page, method, headers)).findFirst());
     }
 

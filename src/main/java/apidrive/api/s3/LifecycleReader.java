@@ -146,7 +146,7 @@ final class LifecycleReader {
         long number;
         try {
             number = Long.parseLong(xml.text().strip());
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw S3Error.MALFORMED_XML.because(xml.name() + " must be a whole number.");
         }
         if (number < min || number > max) {
@@ -159,7 +159,7 @@ final class LifecycleReader {
         Matcher date = MIDNIGHT.matcher(text.strip());
         try {
             return LocalDate.parse(date.matches() ? date.group(1) : "").atStartOfDay(ZoneOffset.UTC).toInstant();
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             throw MALFORMED.because("a Date must be a midnight in UTC, such as 2030-01-01T00:00:00Z");
         }
     }

@@ -76,7 +76,7 @@ record MultipartUploads(S3Storage storage, S3Call call) {
         List<Multipart.Part> page = stored.parts().stream().limit(limit).toList();
         Answer answer = call.answer(root("ListPartsResult").add("UploadId", upload.id()).add(call.owner("Initiator"))
                 .add(call.owner("Owner")).add("StorageClass", Features.STANDARD).add("PartNumberMarker", after)
-                .add("NextPartNumberMarker", page.isEmpty() ? after : page.get(page.size() - 1).number())
+                .add("NextPartNumberMarker", page.isEmpty() ? after : page.getLast().number())
                 .add("MaxParts", limit).add("IsTruncated", stored.parts().size() > limit)
                 .add("ChecksumAlgorithm", upload.settings().checksumAlgorithm())
                 .addAll(page.stream().map(part -> describe(XmlElement.of("Part").add("PartNumber", part.number()),
@@ -151,7 +151,7 @@ record MultipartUploads(S3Storage storage, S3Call call) {
     private UUID id() {
         try {
             return UUID.fromString(call.request().parameter("uploadId").orElseThrow());
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw Multipart.notFound();
         }
     }

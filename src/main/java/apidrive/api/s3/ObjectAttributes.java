@@ -45,7 +45,7 @@ record ObjectAttributes(S3Storage storage, S3Call call) {
         return switch (name) {
             case "ETag" -> Optional.of(element.withText(ObjectHeaders.entityTag(version.file()).replace("\"", "")));
             case "Checksum" -> Optional.of(MultipartChecksum.addWithType(element, checksum))
-                    .filter(any -> !checksum.isEmpty());
+                    .filter(_ -> !checksum.isEmpty());
             case "ObjectParts" -> addParts(element, version);
             case "StorageClass" -> Optional.of(element.withText(Features.STANDARD));
             default -> Optional.of(element.withText(version.size()));

@@ -33,7 +33,7 @@ record ObjectDeletions(S3Storage storage, S3Call call) {
                 LockHeaders.bypassesGovernance(request));
         Optional<String> marker = storage.deletions().delete(List.of(deletion), call.caller()).get(0);
         Answer answer = Answer.of(SC_NO_CONTENT);
-        marker.ifPresent(id -> answer.with(ObjectHeaders.DELETE_MARKER, true));
+        marker.ifPresent(_ -> answer.with(ObjectHeaders.DELETE_MARKER, true));
         marker.or(deletion::versionId).filter(id -> id.matches("[\\w-]{1,64}"))
                 .ifPresent(id -> answer.with(ObjectHeaders.VERSION_ID, id));
         return answer;
@@ -78,7 +78,7 @@ record ObjectDeletions(S3Storage storage, S3Call call) {
     }
 
     private static XmlElement deleted(Deletion deletion, Optional<String> marker) {
-        return result("Deleted", deletion).add("DeleteMarker", marker.map(id -> true))
+        return result("Deleted", deletion).add("DeleteMarker", marker.map(_ -> true))
                 .add("DeleteMarkerVersionId", marker);
     }
 

@@ -76,7 +76,7 @@ record ObjectReads(S3Storage storage, S3Call call) {
     /** Returns the range that the client wants; empty for the whole object, which alone gets its checksum. */
     private Optional<ByteRanges.Span> range(KeyVersion version, Answer answer) {
         Optional<ByteRanges.Span> range = call.request().header("Range")
-                .filter(any -> S3Conditions.rangeApplies(call.request(), version))
+                .filter(_ -> S3Conditions.rangeApplies(call.request(), version))
                 .flatMap(field -> ByteRanges.parseOne(field, version.size()));
         if (range.filter(span -> span.length() < version.size()).isEmpty()) {
             addChecksum(answer, version, version.attributes().checksum());

@@ -125,7 +125,7 @@ public final class S3Protocol implements Protocol {
             Answer answer = execute(http, request, slow);
             return form.map(sent -> sent.answer(answer)).orElse(answer);
         } catch (ProblemException e) {
-            request.identity().filter(any -> e.problem().isRefusal()).ifPresent(this::requireUnchanged);
+            request.identity().filter(_ -> e.problem().isRefusal()).ifPresent(this::requireUnchanged);
             throw e;
         }
     }

@@ -55,7 +55,7 @@ public final class OidcAdminResource {
         List<CheckStep> steps = OidcCheck.run(flow.http(), provider);
         if (!CheckStep.havePassed(steps)) {
             throw WOULD_LOCK_OUT.because("every sign-in would fail with these settings: "
-                    + steps.get(steps.size() - 1).detail());
+                    + steps.getLast().detail());
         }
         providers.save(provider, actor);
         return CheckStep.report(steps);

@@ -26,7 +26,7 @@ public record ProviderSignIn(Authenticator authenticator, Clouds clouds, CloudAc
         // Browsers do not send the cookie of the session when they come from another site.
         boolean isOther = authenticator.find(request).filter(now -> !now.session().equals(pending.session()))
                 .isPresent();
-        Sessions.Session session = sessions.find(id).filter(any -> !isOther)
+        Sessions.Session session = sessions.find(id).filter(_ -> !isOther)
                 .orElseThrow(() -> UNAUTHENTICATED.because("the session that began to connect the account has ended"));
         Caller caller = authenticator.caller(request, Optional.of(session.identity()), Optional.empty());
         Grant grant = redeem(pending, code, request);

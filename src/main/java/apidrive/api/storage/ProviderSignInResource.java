@@ -87,8 +87,8 @@ public final class ProviderSignInResource {
             Provider provider = provider(name);
             Optional<Identity> identity = space != null || isShared ? Optional.of(authenticator.require(request))
                     : authenticator.find(request).filter(found -> found.account().isPresent());
-            Optional<String> owner = identity.filter(any -> !isShared).map(one -> space == null ? one.name() : space);
-            identity.ifPresent(any -> stores.requireManager(owner, authenticator.requireCaller(request)));
+            Optional<String> owner = identity.filter(_ -> !isShared).map(one -> space == null ? one.name() : space);
+            identity.ifPresent(_ -> stores.requireManager(owner, authenticator.requireCaller(request)));
             PendingSignIn pending = new PendingSignIn(new Authorization(provider, url + path(provider) + "complete/",
                     Secret.random(), Secret.random()), identity.map(Identity::requireSession), owner, next(next));
             return redirect(signIn.clouds().consentPage(pending.authorization()).toString())

@@ -32,7 +32,7 @@ public final class SignOutLinkResource {
     public Response signOut(@Context HttpServletRequest request) {
         Response.ResponseBuilder answer =
                 Response.status(Response.Status.FOUND).header(HttpHeaders.LOCATION, request.getContextPath() + "/");
-        AuthHeaders.session(request).filter(cookie -> isIntended(request))
+        AuthHeaders.session(request).filter(_ -> isIntended(request))
                 .flatMap(cookie -> sessions.authenticateForSetUp(cookie).or(() -> authenticator.find(request)))
                 .filter(identity -> identity.account().isPresent()).ifPresent(identity -> {
                     sessions.signOut(identity.account(), identity.requireSession(),

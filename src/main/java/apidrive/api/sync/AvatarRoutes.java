@@ -55,7 +55,7 @@ public record AvatarRoutes(Recipients recipients) implements SyncRoutes {
         String name = Authenticator.formerNames(call.http()).present(LowerCase.of(path.group(1)));
         String initials = recipients.named(List.of(name)).stream().map(found -> initials(found.displayName()))
                 .findFirst().orElseThrow(AvatarRoutes::missing);
-        int pixels = Math.min(MAX_PIXELS, Math.max(MIN_PIXELS, Integer.parseInt(path.group(2))));
+        int pixels = Math.clamp(Integer.parseInt(path.group(2)), MIN_PIXELS, MAX_PIXELS);
         String tag = "\"" + initials.hashCode() + "-" + pixels + "\"";
         if (Conditions.isNotModified(call.http(), tag)) {
             return Answer.of(304).with("ETag", tag);

@@ -25,7 +25,7 @@ public record ServerRoutes(Policies policies, Shares shares) implements SyncRout
         return Map.of("/status.php", ServerRoutes::status, "/ocs/cloud/capabilities", this::capabilities,
                 "/drive/status.php", ServerRoutes::redirectFromPage,
                 "/account/status.php", ServerRoutes::redirectFromPage,
-                "/index.php/204", call -> Answer.of(204));  // by which an app recognizes a captive portal
+                "/index.php/204", _ -> Answer.of(204));  // by which an app recognizes a captive portal
     }
 
     private static Answer status(SyncCall call) {

@@ -60,7 +60,7 @@ final class ConnectionMemory {
     /** Counts a new connection; may evict any connection, also this one. */
     void add(Connection connection) {
         synchronized (this) {
-            shares.computeIfAbsent(connection.address(), address -> new Share()).connections.put(connection, 0L);
+            shares.computeIfAbsent(connection.address(), _ -> new Share()).connections.put(connection, 0L);
         }
         grow(connection, connectionBytes);
     }

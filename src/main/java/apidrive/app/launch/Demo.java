@@ -95,7 +95,7 @@ final class Demo implements AutoCloseable {
     public void close() {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             return;  // the process is ending: its hook stops everything
         }
         stop();

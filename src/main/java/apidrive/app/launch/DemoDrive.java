@@ -47,7 +47,7 @@ final class DemoDrive {
             DemoMessages.printProgress(out, "waiting for the standbys of the directory");
             long deadline = System.nanoTime() + STANDBY_TIMEOUT.toNanos();
             while (primary.isEmpty() && System.nanoTime() - deadline < 0) {
-                Thread.sleep(POLL.toMillis());
+                Thread.sleep(POLL);
                 primary = primaryThatMayFail();
             }
         }
@@ -71,7 +71,7 @@ final class DemoDrive {
             List<?> hosts = directory.get("Hosts", List.class).orElseGet(List::of);
             return nodes.stream().filter(node -> directory.number("MayFail").orElse(0) > 0
                     && hosts.contains(node.url().getAuthority())).findFirst();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

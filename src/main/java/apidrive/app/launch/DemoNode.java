@@ -156,7 +156,7 @@ final class DemoNode {
         }
         try {
             process.getOutputStream().close();  // see ExitOnEndOfInput; Windows has no signal for a clean stop
-        } catch (IOException e) {
+        } catch (IOException _) {
             process.destroy();
         }
     }
@@ -170,7 +170,7 @@ final class DemoNode {
             if (!process.waitFor(Math.max(0, untilNanos - System.nanoTime()), TimeUnit.NANOSECONDS)) {
                 process.destroyForcibly().waitFor();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
         }
@@ -185,7 +185,7 @@ final class DemoNode {
         try {
             return http.send(HttpRequest.newBuilder(url().resolve("/health/ready")).timeout(READY_TIMEOUT).build(),
                     BodyHandlers.discarding()).statusCode() == 200;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -33,7 +33,7 @@ final class ExitOnEndOfInput {
     private static void watch() {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException e) {
+        } catch (IOException _) {
             // a read error counts as the end of input
         }
         System.exit(0);

@@ -77,7 +77,7 @@ final class PostgresGuard implements AutoCloseable {
                 }
                 wasRunning = isRunning;
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -107,9 +107,9 @@ final class PostgresGuard implements AutoCloseable {
             if (shell.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 return;
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the pipe is broken: the shell has exited, or is killed below
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         shell.destroyForcibly();

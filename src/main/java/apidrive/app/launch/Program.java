@@ -91,7 +91,7 @@ public final class Program {
         } catch (IllegalStateException | UncheckedIOException | CommandFailure e) {
             command.getErr().println(prefix + e.getMessage());
             return ExitCode.FAILED;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return ExitCode.FAILED;
         }

@@ -83,7 +83,7 @@ final class SqlCommand extends NodeCommand {
             // Ctrl-C reaches both processes. It cancels a query in psql, which must keep the terminal.
             Runtime.getRuntime().addShutdownHook(new Thread(() -> running.onExit().join()));
             return running.waitFor() == 0 ? ExitCode.DONE : ExitCode.FAILED;
-        } catch (IOException e) {
+        } catch (IOException _) {
             err().println("psql is not installed. Give this command a query, or another program this connection:");
             return print(login);
         }

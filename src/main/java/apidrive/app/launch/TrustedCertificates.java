@@ -38,7 +38,7 @@ final class TrustedCertificates {
             List<Certificate> all = new ArrayList<>(CertificateFactory.getInstance("X.509").generateCertificates(in));
             all.addAll(trustedByJava());
             install(all, folder.resolve("trusted.jks"));
-        } catch (IOException | GeneralSecurityException e) {
+        } catch (IOException | GeneralSecurityException _) {
             System.err.println("apidrive: " + VARIABLE + " is ignored: " + file + " is not a readable PEM file");
         }
     }
@@ -48,7 +48,7 @@ final class TrustedCertificates {
         try {
             return file.equals(DEBIAN_BUNDLE) && Files.isSameFile(Path.of(DEBIAN_STORE),
                     Path.of(System.getProperty("java.home"), "lib", "security", "cacerts"));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

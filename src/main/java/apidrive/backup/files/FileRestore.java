@@ -88,7 +88,7 @@ final class FileRestore {
                 return block;
             });
             drive.write(to, new Upload(counted, file.size(), file.label().withFileName(to.name()), file.metadata(),
-                    UploadPreconditions.NONE, file.stat()), present -> present.ifPresent(any -> {
+                    UploadPreconditions.NONE, file.stat()), present -> present.ifPresent(_ -> {
                         throw FILE_EXISTS.because("another client has just written '" + to + "'");
                     }));
             files.incrementAndGet();

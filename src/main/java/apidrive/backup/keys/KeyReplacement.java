@@ -126,7 +126,7 @@ public final class KeyReplacement {
 
     private static Optional<String> reencrypting(Map<String, Optional<KeyStatus>> servers) {
         return servers.values().stream().flatMap(Optional::stream).filter(KeyStatus::needsOtherKey).findAny()
-                .map(keys -> "Some stored secrets still need the old master key. Try again in a minute.");
+                .map(_ -> "Some stored secrets still need the old master key. Try again in a minute.");
     }
 
     private static boolean isFirst(List<String> keys, String key) {
@@ -169,7 +169,7 @@ public final class KeyReplacement {
         try {
             return Optional.of(KeyStatus.of(
                     client.call(URI.create(url), KeyStatus.PATH, new byte[0], TIMEOUT, MAX_ANSWER_BYTES)));
-        } catch (PeerFailure | ProblemException e) {
+        } catch (PeerFailure | ProblemException _) {
             return Optional.empty();
         }
     }

@@ -140,7 +140,7 @@ public record BackupPlans(Database database, Supplier<MasterKey> masterKey, Node
                 row.getString("region"), row.getString("access_key"),
                 masterKey.get().decrypt(row.getString("secret_key")).orElse(""));
         return new BackupPlan(BackupPlan.Maker.valueOf(UpperCase.of(row.getString("maker"))),
-                Optional.of(location).filter(any -> !location.name().isEmpty()),
+                Optional.of(location).filter(_ -> !location.name().isEmpty()),
                 Optional.ofNullable(row.getObject("node", UUID.class)), row.getObject("time_of_day", LocalTime.class),
                 ZoneId.of(row.getString("time_zone")),
                 new Retention(row.getInt("daily"), row.getInt("weekly"), row.getInt("monthly")));

@@ -12,7 +12,7 @@ record FormerDirectory(Database database) {
 
     /** Returns the directory in a node's own database; empty if there is none, or it is known to be out of date. */
     static Optional<FormerDirectory> in(Database own) {
-        return Schema.DIRECTORY.existsIn(own) ? own.first(IS_CURRENT, row -> new FormerDirectory(own))
+        return Schema.DIRECTORY.existsIn(own) ? own.first(IS_CURRENT, _ -> new FormerDirectory(own))
                 : Optional.empty();
     }
 

@@ -58,7 +58,7 @@ public final class NewPasswords {
     private static boolean isOpen(Connection connection) {
         try {
             connection.setNetworkTimeout(Runnable::run, (int) TIMEOUT.toMillis());
-            return Sql.first(connection, "SELECT", row -> true).isPresent();
+            return Sql.first(connection, "SELECT", _ -> true).isPresent();
         } catch (SQLException ended) {
             return false;
         }

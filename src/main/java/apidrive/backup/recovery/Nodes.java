@@ -52,7 +52,7 @@ record Nodes(NodeConfig config, PeerTable table, PeerClient client, MasterKey ma
             return DirectoryAddressRoute.ask(client, url, masterKey).drive().isPresent();
         } catch (ProblemException refusal) {
             return true;
-        } catch (PeerFailure e) {
+        } catch (PeerFailure _) {
             return false;
         }
     }
@@ -61,7 +61,7 @@ record Nodes(NodeConfig config, PeerTable table, PeerClient client, MasterKey ma
     private Optional<DirectoryAddressRoute.Answer> ask(URI url) {
         try {
             return Optional.of(DirectoryAddressRoute.ask(client, url, masterKey));
-        } catch (ProblemException | PeerFailure e) {
+        } catch (ProblemException | PeerFailure _) {
             return Optional.empty();
         }
     }
@@ -72,7 +72,7 @@ record Nodes(NodeConfig config, PeerTable table, PeerClient client, MasterKey ma
             try {
                 PasswordRoute.call(client, url, masterKey);
                 return true;
-            } catch (ProblemException | PeerFailure e) {
+            } catch (ProblemException | PeerFailure _) {
                 continue;
             }
         }

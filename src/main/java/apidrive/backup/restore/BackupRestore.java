@@ -111,7 +111,7 @@ public final class BackupRestore {
         if (plan.nodes() > 1 && config.network().isOpen()) {
             throw new CommandFailure(ExitCode.USAGE, "In an open network, a backup is restored into one node.");
         }
-        long each = (slots * Math.min(config.network().copies(), plan.nodes()) + plan.nodes() - 1) / plan.nodes();
+        long each = Math.ceilDiv(slots * Math.min(config.network().copies(), plan.nodes()), plan.nodes());
         if (config.chunks().slots() < each) {
             throw new CommandFailure(ExitCode.FAILED, "The backup needs " + each + " slots on each node, but this one "
                     + "has " + config.chunks().slots() + ". Raise --slots, or restore into more nodes with --nodes.");
@@ -122,7 +122,7 @@ public final class BackupRestore {
     private Optional<RestoreRows.Unfinished> findBegun(NodeDatabase node, PointReader point) {
         DirectoryLocation directory = node.directory();
         boolean hasDirectory = directory.isKnown() && directory.asOwner(owner ->
-                has(owner, "directory", "identity") && new Database(owner).first(IDENTITY, row -> true).isPresent());
+                has(owner, "directory", "identity") && new Database(owner).first(IDENTITY, _ -> true).isPresent());
         Optional<RestoreRows.Unfinished> begun = hasDirectory
                 ? directory.asOwner(owner -> new RestoreRows(new Database(owner)).unfinished()) : Optional.empty();
         if (begun.isEmpty() && (hasDirectory || node.asOwner(owner -> has(owner, "apidrive", "known_directory")
@@ -138,7 +138,7 @@ public final class BackupRestore {
     }
 
     private static boolean has(DataSource database, String schema, String table) {
-        return new Database(database).first(HAS_TABLE, row -> true, schema, table).isPresent();
+        return new Database(database).first(HAS_TABLE, _ -> true, schema, table).isPresent();
     }
 
     private void loadDirectory(NodeDatabase node, Dump dump, PointReader point) {

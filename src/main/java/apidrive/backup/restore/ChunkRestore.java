@@ -49,7 +49,7 @@ final class ChunkRestore {
     private final RestoreRows rows;
     private final int defaultCopies;
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, Threads.named("apidrive-restore"));
-    private final InOrder<Void> writes = new InOrder<>(threads, THREADS, done -> { });
+    private final InOrder<Void> writes = new InOrder<>(threads, THREADS, _ -> { });
     private final Deque<RestoredChunk> unsent = new ArrayDeque<>();
     private long sinceCheckpoint;
     private long bytes;
@@ -104,7 +104,7 @@ final class ChunkRestore {
                 .orElse(defaultCopies);
         ObjectHasher hasher = new ObjectHasher();
         ObjectChunker chunker = new ObjectChunker(sink(item, copies),
-                item.isPublic() ? leaf -> hasher.update(leaf.data()) : leaf -> { }, ObjectChunker.State.EMPTY);
+                item.isPublic() ? leaf -> hasher.update(leaf.data()) : _ -> { }, ObjectChunker.State.EMPTY);
         for (int number = 0; number < Segment.count(first.itemBytes()); number++) {
             byte[] data = (number == 0 ? first : point.read(item.key(), number)).data();
             chunker.readFrom(new ByteArrayInputStream(data), data.length);

@@ -75,7 +75,7 @@ public final class Export {
                     return null;
                 });
                 SpaceTree tree = tree(new Database(scratch.runner()));
-                ObjectReader reader = new ObjectReader(ids -> Map.of(), null, 1, Runnable::run);
+                ObjectReader reader = new ObjectReader(_ -> Map.of(), null, 1, Runnable::run);
                 return new SpaceExport(tree, reader,
                         content -> root -> Optional.of(point.open(tree.pin(content, root))), console).writeTo(target);
             }
@@ -103,7 +103,7 @@ public final class Export {
             cleanups.push(objectStore::close);
             LargePieces large = tables.large(objectStore, threads, InstantSource.system()).readOnly();
             PieceReader pieces = new PieceReader(tables.sets(), tables.pieces(),
-                    new StripeReader(tables.pieces(), stored, InstantSource.system()), large, root -> false, threads);
+                    new StripeReader(tables.pieces(), stored, InstantSource.system()), large, _ -> false, threads);
             return new SpaceExport(tree, new ObjectReader(stored, null, READ_AHEAD, threads),
                     content -> pieces.of(space, content), console)
                     .writeTo(target);

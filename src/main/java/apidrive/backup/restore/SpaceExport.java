@@ -122,7 +122,7 @@ final class SpaceExport {
     private static Optional<Path> plainName(String name) {
         try {
             return Optional.of(FileName.local(name));
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             return Optional.empty();
         }
     }

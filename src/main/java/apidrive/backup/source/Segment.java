@@ -38,7 +38,7 @@ public record Segment(UUID key, int number, long itemBytes, Document details, by
 
     /** Returns the number of segments of an item; an empty item has one. */
     public static int count(long itemBytes) {
-        return Math.toIntExact(Math.max(1, (itemBytes + BYTES - 1) / BYTES));
+        return Math.toIntExact(Math.max(1, Math.ceilDiv(itemBytes, BYTES)));
     }
 
     /** Returns the bytes in a segment of an item. */
@@ -86,7 +86,7 @@ public record Segment(UUID key, int number, long itemBytes, Document details, by
 
     /** The copies that the object's chunks had; 0 if it had no chunks, and in all segments but the first. */
     public int copies() {
-        return (int) Math.max(0, Math.min(Put.MAX_COPIES, details.number("Copies").orElse(0)));
+        return Math.clamp(details.number("Copies").orElse(0), 0, Put.MAX_COPIES);
     }
 
     private static byte[] digest(byte[] encoded) {

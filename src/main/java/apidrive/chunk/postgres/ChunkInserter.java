@@ -135,7 +135,7 @@ record ChunkInserter(Connection connection, Lease.Term term) {
         Array pins = connection.createArrayOf("uuid",
                 batch.stream().flatMap(one -> one.put().pins().stream()).toArray());
         Array pinned = Columns.uuids(connection,
-                batch.stream().flatMap(one -> one.put().pins().stream().map(pin -> one.id())).toList());
+                batch.stream().flatMap(one -> one.put().pins().stream().map(_ -> one.id())).toList());
         List<Object> values = new ArrayList<>(List.of(SlotCounter.LOCK, term.now(), ids,
                 connection.createArrayOf("bytea",
                         batch.stream().map(one -> one.chunk().digest().bytes()).toArray(byte[][]::new)),
@@ -155,7 +155,7 @@ record ChunkInserter(Connection connection, Lease.Term term) {
     /** Returns the parameters of {@link #INSERT_HINTS}. */
     private List<Object> hintValues(Collection<PreparedPut> batch) throws SQLException {
         List<ChunkId> chunks = batch.stream()
-                .flatMap(one -> one.put().hints().stream().map(node -> one.id())).toList();
+                .flatMap(one -> one.put().hints().stream().map(_ -> one.id())).toList();
         Object[] nodes = batch.stream().flatMap(one -> one.put().hints().stream()).map(NodeId::uuid).toArray();
         return List.of(term.now(), term.now().plus(Put.HINT_DELAY), Columns.uuids(connection, chunks),
                 connection.createArrayOf("uuid", nodes));

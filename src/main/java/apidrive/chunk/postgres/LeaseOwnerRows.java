@@ -44,7 +44,7 @@ final class LeaseOwnerRows {
             throws SQLException {
         Map<ChunkId, Set<String>> owners = new HashMap<>();
         Sql.each(connection, FIND,
-                row -> owners.computeIfAbsent(Columns.id(row, 1), id -> new HashSet<>()).add(row.getString(2)),
+                row -> owners.computeIfAbsent(Columns.id(row, 1), _ -> new HashSet<>()).add(row.getString(2)),
                 Columns.uuids(connection, ids), max);
         return owners;
     }

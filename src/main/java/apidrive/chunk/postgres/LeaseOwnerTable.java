@@ -75,7 +75,7 @@ public final class LeaseOwnerTable {
 
     /** Whether this node has the chunk with a lease that counts against the owner, and this many copies. */
     public boolean has(Owner owner, ChunkId id, int copies) {
-        return database.first(HAS, row -> true, id.uuid(), owner.id(), clock.instant(), copies).isPresent();
+        return database.first(HAS, _ -> true, id.uuid(), owner.id(), clock.instant(), copies).isPresent();
     }
 
     /**

@@ -69,7 +69,7 @@ final class LeaseRows {
         merge(connection, entries.stream().map(InventoryEntry::id).toList(),
                 entries.stream().map(InventoryEntry::copies).toList(),
                 entries.stream().map(InventoryEntry::leasedUntil).toList(),
-                entries.stream().map(one -> false).toList(), now);
+                entries.stream().map(_ -> false).toList(), now);
     }
 
     private static Map<ChunkId, Instant> merge(Connection connection, List<ChunkId> ids, List<Integer> copies,

@@ -42,7 +42,7 @@ final class PinRows {
         if (pins.isEmpty()) {
             return Set.of();
         }
-        return new HashSet<>(Sql.rows(connection, RELEASED, Sql::uuid,
+        return Set.copyOf(Sql.rows(connection, RELEASED, Sql::uuid,
                 connection.createArrayOf("uuid", pins.toArray())));
     }
 
@@ -58,7 +58,7 @@ final class PinRows {
         Map<ChunkId, Set<UUID>> added = new HashMap<>();
         if (!pins.isEmpty()) {
             Sql.each(connection, INSERT, row ->
-                    added.computeIfAbsent(Columns.id(row, 2), id -> new HashSet<>()).add(row.getObject(1, UUID.class)),
+                    added.computeIfAbsent(Columns.id(row, 2), _ -> new HashSet<>()).add(row.getObject(1, UUID.class)),
                     connection.createArrayOf("uuid", pins.toArray()), Columns.uuids(connection, chunks));
         }
         return added;

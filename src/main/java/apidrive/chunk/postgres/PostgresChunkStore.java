@@ -75,7 +75,7 @@ public final class PostgresChunkStore implements ChunkStore {
     public List<PutResult> put(List<Put> puts, Lease.Term term) {
         Map<ChunkId, PreparedPut> batch = new TreeMap<>();  // ascending, which avoids deadlocks
         Put.distinct(puts, term).forEach((id, put) -> batch.put(id, prepare(put)));
-        Function<Put, PutResult> results = batch.isEmpty() ? put -> null : store(batch, term);
+        Function<Put, PutResult> results = batch.isEmpty() ? _ -> null : store(batch, term);
         return puts.stream().map(put -> {
             if (!put.isAlive(term.now())) {
                 return PutResult.refused(CHUNK_NOT_FOUND);
@@ -169,7 +169,7 @@ public final class PostgresChunkStore implements ChunkStore {
     private Function<Put, PutResult> store(Map<ChunkId, PreparedPut> batch, Lease.Term term) {
         try {
             Function<Put, PutResult> results = disk.mayGrow()
-                    ? storeConcurrently(batch, term).orElseGet(() -> storeExclusively(batch, term, prepared -> true))
+                    ? storeConcurrently(batch, term).orElseGet(() -> storeExclusively(batch, term, _ -> true))
                     : storeExclusively(batch, term, this::tryReuseSpace);
             disk.recordChange(batch.values().stream().filter(one -> results.apply(one.put()).refusal().isEmpty())
                     .mapToLong(one -> one.chunk().size()).sum());
@@ -179,7 +179,7 @@ public final class PostgresChunkStore implements ChunkStore {
                 throw failure;
             }
             disk.recordFull();
-            return put -> PutResult.refused(NO_FREE_SLOT);
+            return _ -> PutResult.refused(NO_FREE_SLOT);
         }
     }
 

@@ -110,7 +110,7 @@ public final class PostgresInventory implements Inventory {
     public Map<ChunkId, Set<UUID>> pins(Collection<ChunkId> ids, UUID after, int max) {
         return database.inTransactionByIndex(connection -> {
             Map<ChunkId, Set<UUID>> pins = new HashMap<>();
-            Sql.each(connection, PINS, row -> pins.computeIfAbsent(Columns.id(row, 1), id -> new LinkedHashSet<>())
+            Sql.each(connection, PINS, row -> pins.computeIfAbsent(Columns.id(row, 1), _ -> new LinkedHashSet<>())
                     .add(row.getObject(2, UUID.class)), Columns.uuids(connection, ids), after, max);
             return pins;
         });

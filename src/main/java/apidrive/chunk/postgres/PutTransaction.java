@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -196,9 +195,7 @@ final class PutTransaction {
             }
         }
         merge(toMerge);
-        Set<ChunkId> left = new HashSet<>(known.keySet());
-        left.removeAll(results.keySet());
-        return left;
+        return known.keySet().stream().filter(id -> !results.containsKey(id)).collect(Collectors.toUnmodifiableSet());
     }
 
     private void merge(List<PreparedPut> toMerge) throws SQLException {

@@ -70,7 +70,7 @@ final class ReadTransaction {
             if (row.getBoolean(6)) {
                 results.put(id, GetResult.refused(CHUNK_DAMAGED));
             } else {
-                byPartition.computeIfAbsent(row.getInt(4), partition -> new HashMap<>()).put(id, new Row(
+                byPartition.computeIfAbsent(row.getInt(4), _ -> new HashMap<>()).put(id, new Row(
                         Digest.ofBytes(row.getBytes(2)), row.getInt(3), row.getInt(7), Instants.instant(row, 5),
                         row.getBoolean(8)));
             }

@@ -21,7 +21,7 @@ import apidrive.common.wire.IdPrefix;
  */
 final class SummaryQuery {
     private static final Comparator<Summary> ORDER = Comparator.comparing(Summary::prefix)
-            .thenComparing(Summary::copies);
+            .thenComparingInt(Summary::copies);
 
     /**
      * No statement ends a lease, so the sums still contain expired chunks, which are subtracted here. They are in the

@@ -206,7 +206,7 @@ final class ChunkPut {
     }
 
     private void countCopy(List<ServerUrl> replicas, ChunkId assignedId) {
-        acknowledged.computeIfAbsent(assignedId, unknown -> new LinkedHashSet<>()).addAll(replicas);
+        acknowledged.computeIfAbsent(assignedId, _ -> new LinkedHashSet<>()).addAll(replicas);
         count++;
     }
 

@@ -182,7 +182,7 @@ public final class LeaseRenewer {
 
     /** Renews chunks through any server of the network. Ignores failures. */
     private void renewElsewhere(int[] orders) {
-        List<Document> results = fallback.askAny(renewalOf(orders)).exceptionally(failure -> Optional.empty()).join()
+        List<Document> results = fallback.askAny(renewalOf(orders)).exceptionally(_ -> Optional.empty()).join()
                 .orElse(List.of());
         for (int i = 0; i < results.size(); i++) {
             recordFallbackResult(orders[i], results.get(i));

@@ -130,6 +130,6 @@ final class NetworkFallback {
     }
 
     private Server server(ServerUrl url) {
-        return servers.computeIfAbsent(url, unknown -> newServer.apply(url.toString()));
+        return servers.computeIfAbsent(url, _ -> newServer.apply(url.toString()));
     }
 }

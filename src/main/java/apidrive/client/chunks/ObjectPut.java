@@ -119,7 +119,7 @@ public final class ObjectPut {
     /** Deletes a finished upload; its object stays. A failure does no harm, because the upload expires anyway. */
     public void deleteUpload(Done done) {
         http.exchange("DELETE", done.upload(), BodyPublishers.noBody(), PROTOCOL, MAX_ANSWER_BYTES)
-                .exceptionally(failure -> null).join();
+                .exceptionally(_ -> null).join();
     }
 
     /** Returns the URL of the upload in the journal; null if there is none or the file has changed. */
@@ -131,7 +131,7 @@ public final class ObjectPut {
         try {
             boolean isSameFile = lines.length == 2 && lines[1].equals(state);
             return isSameFile && lines[0].startsWith(server + "/") ? URI.create(lines[0]) : null;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return null;
         }
     }
@@ -219,7 +219,7 @@ public final class ObjectPut {
             if (url.toString().startsWith(server + "/")) {
                 return url;
             }
-        } catch (IllegalArgumentException | NoSuchElementException e) {
+        } catch (IllegalArgumentException | NoSuchElementException _) {
             throw new CommandFailure(ExitCode.FAILED, server + ": its answer has no usable " + header);
         }
         throw new CommandFailure(ExitCode.FAILED, server + ": its answer points to another server");
@@ -227,7 +227,7 @@ public final class ObjectPut {
 
     /** A part of the file, read as it is sent. */
     public static BodyPublisher body(UploadSource file, long offset, long length) {
-        return body(file, offset, length, position -> { });
+        return body(file, offset, length, _ -> { });
     }
 
     /** A part of the file, read as it is sent. {@code onRead} gets the position in the file after each read. */

@@ -102,7 +102,7 @@ public final class ObjectTree {
                 if (name.isPresent()) {
                     return name.get();
                 }
-            } catch (ExecutionException | ProblemException e) {
+            } catch (ExecutionException | ProblemException _) {
                 continue;  // the name is optional
             }
         }

@@ -141,7 +141,7 @@ public final class PutJournal implements Closeable {
         try {
             Instant time = Instant.parse(timestamp);
             return !time.isBefore(now.minus(MAX_AGE)) && time.isBefore(now.plus(MAX_AGE));
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             return false;
         }
     }

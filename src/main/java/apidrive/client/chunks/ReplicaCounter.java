@@ -145,7 +145,7 @@ public final class ReplicaCounter {
         Query<PresenceQuery.Finding> query = new PresenceQuery(http, endpoint.url.get(), manifest, order);
         CompletableFuture<PresenceQuery.Finding> presence = new HedgedRequest<>(http, query, only(endpoint)).start();
         if (isDeep) {
-            presence = presence.exceptionally(failure -> PresenceQuery.Finding.UNSUPPORTED);
+            presence = presence.exceptionally(_ -> PresenceQuery.Finding.UNSUPPORTED);
         }
         return presence.thenCompose(finding -> switch (finding) {
             case HERE -> markHeadWorks(endpoint) && isDeep ? checkByRetrieval(endpoint, order)
@@ -158,7 +158,7 @@ public final class ReplicaCounter {
 
     private CompletableFuture<Boolean> checkByRetrieval(ServerCopies endpoint, int order) {
         return new HedgedRequest<>(http, new ChunkQuery(batchers, manifest, order), only(endpoint)).start()
-                .thenApply(data -> {
+                .thenApply(_ -> {
             synchronized (endpoint) {
                 endpoint.headFails |= !endpoint.headWorks;  // HEAD missed a chunk that is there, or was not tried
             }

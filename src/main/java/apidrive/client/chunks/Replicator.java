@@ -203,7 +203,7 @@ public final class Replicator {
 
     private synchronized Server server(ServerUrl url) {
         return servers.computeIfAbsent(url,
-                unknown -> new Server(url.toString(), transfer.retryTimeout(), progress::printNote));
+                _ -> new Server(url.toString(), transfer.retryTimeout(), progress::printNote));
     }
 
     private synchronized void recordReplicas(int order, Set<ServerUrl> found) {

@@ -59,7 +59,7 @@ public final class TransferOptions {
             throw new ParameterException(spec.commandLine(), "--connections must be 1 to " + MAX_CONNECTIONS);
         }
         return connections != null ? connections
-                : (int) Math.min(MAX_CONNECTIONS, Math.max(MIN_CONNECTIONS, (long) CONNECTIONS_PER_SERVER * servers));
+                : Math.clamp((long) CONNECTIONS_PER_SERVER * servers, MIN_CONNECTIONS, MAX_CONNECTIONS);
     }
 
     public Duration retryTimeout() {

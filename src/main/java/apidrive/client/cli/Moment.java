@@ -28,7 +28,7 @@ public final class Moment {
     public static Optional<Instant> parse(String typed, ZonedDateTime now) {
         try {
             return Optional.of(instant(typed.strip(), now));
-        } catch (DateTimeException | ArithmeticException e) {
+        } catch (DateTimeException | ArithmeticException _) {
             return Optional.empty();
         }
     }

@@ -66,12 +66,12 @@ public final class Progress implements Closeable {
     }
 
     /** Whether stderr is a terminal. */
-    @SuppressWarnings("SystemConsoleNull")  // Console.isTerminal() needs Java 22
+    @SuppressWarnings("SystemConsoleNull")  // without a terminal, only Java 22 to 24 had a console
     public static boolean isTerminal() {
         try {
             String target = Files.readSymbolicLink(STDERR).toString();
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty");
-        } catch (IOException | UnsupportedOperationException e) {
+        } catch (IOException | UnsupportedOperationException _) {
             return System.console() != null && System.getenv("TERM") != null;
         }
     }
@@ -136,7 +136,7 @@ public final class Progress implements Closeable {
                 TimeUnit.MILLISECONDS.sleep(isTerminal ? BAR_PERIOD_MILLIS : LINE_PERIOD_MILLIS);
                 show();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             // closed
         }
     }

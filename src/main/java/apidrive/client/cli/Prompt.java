@@ -34,7 +34,7 @@ public final class Prompt {
     /** Reads a secret like {@link #password}. {@code option} is the option that names the file. */
     public static String secret(String label, String option, String file) {
         if (file == null) {
-            return new String(requireAnswer(console(option).readPassword(label + ": ")));
+            return new String(requireAnswer(console(option).readPassword("%s: ", label)));
         }
         try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
             return new String(in.readNBytes(MAX_FILE_BYTES), UTF_8).lines().findFirst().orElse("");

@@ -62,7 +62,7 @@ final class Curve {
             agreement.init(keys.generatePrivate(new ECPrivateKeySpec(new BigInteger(1, privateKey), curve)));
             agreement.doPhase(keys.generatePublic(new ECPublicKeySpec(point, curve)), true);
             return Optional.of(agreement.generateSecret());
-        } catch (InvalidKeyException | InvalidKeySpecException e) {
+        } catch (InvalidKeyException | InvalidKeySpecException _) {
             return Optional.empty();
         } catch (GeneralSecurityException e) {
             throw Sealer.unsupported(e);

@@ -34,7 +34,7 @@ final class FileCipher {
 
     /** The number of segments; an empty file has one. */
     static long segments(long plainSize) {
-        return Math.max(1, (plainSize + SEGMENT_BYTES - 1) / SEGMENT_BYTES);
+        return Math.max(1, Math.ceilDiv(plainSize, SEGMENT_BYTES));
     }
 
     static long storedSize(long plainSize) {
@@ -44,7 +44,7 @@ final class FileCipher {
     /** The inverse of {@link #storedSize}, and at least 0. */
     static long plainSize(long storedSize) {
         long body = storedSize - HEADER_BYTES;
-        return Math.max(0, body - (body + SEALED_SEGMENT_BYTES - 1) / SEALED_SEGMENT_BYTES * Sealer.OVERHEAD);
+        return Math.max(0, body - Math.ceilDiv(body, SEALED_SEGMENT_BYTES) * Sealer.OVERHEAD);
     }
 
     /** The position of a segment in the stored bytes. */

@@ -87,7 +87,7 @@ final class KeyOptions extends ServerOptions {
         if (text.contains("@")) {
             return text.replaceAll("^drive:@|/", "");
         }
-        Optional<Login> login = Login.at(server()).filter(saved -> givenToken().isEmpty());
+        Optional<Login> login = Login.at(server()).filter(_ -> givenToken().isEmpty());
         return login.isPresent() ? login.get().account() : keys().account();
     }
 

@@ -61,7 +61,7 @@ final class Sealer {
         try {
             return Optional.of(cipher(Cipher.DECRYPT_MODE, sealed, context)
                     .doFinal(sealed, NONCE_BYTES, sealed.length - NONCE_BYTES));
-        } catch (AEADBadTagException e) {
+        } catch (AEADBadTagException _) {
             return Optional.empty();
         } catch (GeneralSecurityException e) {
             throw unsupported(e);

@@ -45,7 +45,7 @@ public final class DesktopCommand extends Subcommand {
             throw new CommandFailure(ExitCode.FAILED, e.getFile() + " is not a folder");
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, Report.describe(e));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return ExitCode.DONE;
@@ -75,7 +75,7 @@ public final class DesktopCommand extends Subcommand {
     private static boolean tryLock(FileChannel lock) throws IOException {
         try {
             return lock.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             return false;  // this process has the lock
         }
     }

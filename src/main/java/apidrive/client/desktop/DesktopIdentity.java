@@ -43,9 +43,9 @@ record DesktopIdentity(UUID guid, List<DesktopUrl> servers, Optional<Digest> fin
         try {
             Document saved = Format.JSON.readDocument(Files.readAllBytes(file));
             return Optional.of(parse(saved, saved.text("Url").flatMap(ServerUrl::tryParse), file.toString()));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return Optional.empty();
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             throw invalid(file.toString());
         }
     }
@@ -57,7 +57,7 @@ record DesktopIdentity(UUID guid, List<DesktopUrl> servers, Optional<Digest> fin
             return new DesktopIdentity(UUID.fromString(document.text("Guid").orElseThrow()),
                     urls.stream().map(url -> DesktopUrl.parse(String.valueOf(url)).orElseThrow()).distinct().toList(),
                     Optional.of(document.text("Fingerprint").flatMap(Digest::parse).orElseThrow()), registeredAt);
-        } catch (NoSuchElementException | IllegalArgumentException e) {
+        } catch (NoSuchElementException | IllegalArgumentException _) {
             throw invalid(source);
         }
     }

@@ -40,7 +40,7 @@ final class PieceFolder {
             for (String id : page) {
                 used += sizeOf(file(id));
             }
-            page = idsAfter(page.get(page.size() - 1));
+            page = idsAfter(page.getLast());
         }
     }
 
@@ -66,7 +66,7 @@ final class PieceFolder {
     Optional<byte[]> get(String id) throws IOException {
         try (InputStream in = Files.newInputStream(file(id))) {
             return Optional.of(in.readNBytes(DesktopFrame.MAX_DATA_BYTES));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             requireRoot();
             return Optional.empty();
         }

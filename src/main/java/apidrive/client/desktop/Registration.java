@@ -133,7 +133,7 @@ final class Registration {
     private static String hostName() {
         try {
             return InetAddress.getLocalHost().getHostName().split("\\.")[0];
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return "computer";
         }
     }

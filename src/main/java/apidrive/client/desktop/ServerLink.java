@@ -60,7 +60,7 @@ final class ServerLink implements Runnable {
                 boolean wasStable = System.nanoTime() - start > MAX_DELAY.toNanos();
                 delay = wasStable ? FIRST_DELAY.toMillis() : Math.min(2 * delay, MAX_DELAY.toMillis());
             } while (!stopped.await(ThreadLocalRandom.current().nextLong(delay / 2, delay), TimeUnit.MILLISECONDS));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

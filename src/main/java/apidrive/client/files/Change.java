@@ -70,7 +70,7 @@ record Change(ServerUrl server, Supplier<CompletableFuture<ServerResponse>> requ
     private Outcome outcome() throws InterruptedException {
         try {
             return check.run();
-        } catch (CommandFailure e) {
+        } catch (CommandFailure _) {
             return Outcome.UNKNOWN;
         }
     }

@@ -43,8 +43,8 @@ public record FileMetadata(Optional<Instant> modifiedAt, Optional<Boolean> isExe
 
     /** Returns the values for which {@code other} also has one. */
     public FileMetadata limitedTo(FileMetadata other) {
-        return new FileMetadata(other.modifiedAt.flatMap(any -> modifiedAt),
-                other.isExecutable.flatMap(any -> isExecutable));
+        return new FileMetadata(other.modifiedAt.flatMap(_ -> modifiedAt),
+                other.isExecutable.flatMap(_ -> isExecutable));
     }
 
     /** Fills the empty values from {@code other}. */

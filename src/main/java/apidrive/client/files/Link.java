@@ -44,7 +44,7 @@ public record Link(ServerUrl server, URI url, boolean isShared) {
             Stream<String> items = path.startsWith("view") ? Stream.of(fragment.split(",", -1)) : Stream.of(fragment);
             return items.distinct().map(item -> URI.create(server + "/" + route(path, group(parts, "query"), item)))
                     .map(url -> new Link(server, url, path.startsWith("s/"))).toList();
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw namesNoFile();
         }
     }

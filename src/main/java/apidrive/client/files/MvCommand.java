@@ -27,7 +27,7 @@ public final class MvCommand extends Subcommand {
     @Override
     public Integer call() throws InterruptedException {
         List<DrivePath> sources = paths.subList(0, paths.size() - 1);
-        DrivePath target = paths.get(paths.size() - 1);
+        DrivePath target = paths.getLast();
         try (Http http = drive.http()) {
             DriveFiles files = drive.writableFiles(http);
             files.refuseGroupName(target);

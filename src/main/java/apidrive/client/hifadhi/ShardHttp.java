@@ -70,7 +70,7 @@ final class ShardHttp {
                 throw new HifadhiException(answer.statusCode(), answer.body());
             }
             return answer.body();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
         }

@@ -61,7 +61,7 @@ public final class Discovery {
                 ? CompletableFuture.completedFuture(Optional.<NetworkView>empty())
                 : list(server, ServerPage.first(server, ""), new ArrayList<>())
                         .thenApply(list -> NetworkView.of(info.document(), list)))
-                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).exceptionally(failure -> Optional.empty());
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).exceptionally(_ -> Optional.empty());
     }
 
     private CompletableFuture<List<Document>> list(ServerUrl server, URI from, List<Document> collected) {

@@ -152,7 +152,7 @@ public final class Http implements Closeable {
                 return answer.status() == status ? Optional.empty() : Optional.of(RequestFailure.of(answer));
             } catch (ExecutionException e) {
                 return Optional.of(RequestFailure.of(e.getCause()));
-            } catch (TimeoutException e) {
+            } catch (TimeoutException _) {
                 if (body.written() == before) {
                     exchange.completeExceptionally(new TimeoutException("no data for " + timeout.toSeconds() + " s"));
                 }
@@ -166,7 +166,7 @@ public final class Http implements Closeable {
             HttpRequest.Builder request = HttpRequest.newBuilder(ServerPage.first(drive.server(), "&confirmed=true"));
             send(request.header("Accept", Format.JSON_TYPE), collectBody(MAX_CHUNK_ANSWER), LIST_TIMEOUT)
                     .thenApply(answer -> answer.isSuccess() ? ServerPage.of(answer).servers() : List.<Document>of())
-                    .thenAccept(drive::learn).exceptionally(failure -> null).join();
+                    .thenAccept(drive::learn).exceptionally(_ -> null).join();
         });
     }
 

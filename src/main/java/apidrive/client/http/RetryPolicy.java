@@ -3,7 +3,6 @@ package apidrive.client.http;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import apidrive.client.cli.CommandFailure;
@@ -57,7 +56,7 @@ public final class RetryPolicy {
             throw new CommandFailure(isTransient(failure) ? ExitCode.INCOMPLETE : ExitCode.FAILED,
                     failure.messageFor(server));
         }
-        TimeUnit.MILLISECONDS.sleep(wait.toMillis());
+        Thread.sleep(wait);
         pause = pause.multipliedBy(2).compareTo(MAX_PAUSE) < 0 ? pause.multipliedBy(2) : MAX_PAUSE;
     }
 

@@ -86,7 +86,7 @@ public record ServerResponse(URI url, int status, HttpHeaders headers, byte[] bo
     public Optional<Problem> problem() {
         try {
             return document().text("type").flatMap(Problem::ofType);
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             return Optional.empty();
         }
     }
@@ -102,7 +102,7 @@ public record ServerResponse(URI url, int status, HttpHeaders headers, byte[] bo
         }
         try {
             return document().text("Help").map(url::resolve);
-        } catch (IllegalArgumentException | ProblemException e) {
+        } catch (IllegalArgumentException | ProblemException _) {
             return Optional.empty();
         }
     }
@@ -113,7 +113,7 @@ public record ServerResponse(URI url, int status, HttpHeaders headers, byte[] bo
             return problem.text("detail").or(() -> problem.text("Message")).or(() -> problem.text("title"))
                     .map(text -> text.length() > MAX_DETAIL_CHARS ? text.substring(0, MAX_DETAIL_CHARS) + " ..."
                             : text);
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             return Optional.empty();
         }
     }

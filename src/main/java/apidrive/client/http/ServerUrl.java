@@ -63,7 +63,7 @@ public record ServerUrl(URI base) {
     public static Optional<ServerUrl> tryParse(String text) {
         try {
             return Optional.of(parse(text));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }

@@ -9,13 +9,13 @@ import apidrive.common.wire.Format;
 
 /** Decides which token a request carries. Manifests and lists of servers can name any URL, so each is checked. */
 public interface Tokens {
-    Tokens NONE = request -> Optional.empty();
+    Tokens NONE = _ -> Optional.empty();
 
     Optional<String> of(HttpRequest request);
 
     /** Sends {@code token} to every server. If it is empty, sends the saved login token to its own server only. */
     static Tokens forAll(Optional<String> token) {
-        return token.isPresent() ? request -> token : ofLogin();
+        return token.isPresent() ? _ -> token : ofLogin();
     }
 
     /** Sends {@code token} only to these servers. If it is empty, sends the saved login token to its own server. */
@@ -23,7 +23,7 @@ public interface Tokens {
         if (token.isEmpty()) {
             return ofLogin();
         }
-        return request -> token.filter(text -> servers.stream().anyMatch(server -> isFor(server, request)));
+        return request -> token.filter(_ -> servers.stream().anyMatch(server -> isFor(server, request)));
     }
 
     static Tokens ofLogin() {

@@ -39,7 +39,7 @@ final class BrowserSignIn {
         err.flush();
         Document poll = new Document().with("RefreshToken", started.text("RefreshToken").orElse(""));
         for (int i = 0; i < MAX_POLLS; i++) {
-            Thread.sleep(POLL_INTERVAL.toMillis());
+            Thread.sleep(POLL_INTERVAL);
             try {
                 return SignIn.jwt(query, poll);
             } catch (Refusal e) {
@@ -60,7 +60,7 @@ final class BrowserSignIn {
     private static String computerName() {
         try {
             return InetAddress.getLocalHost().getHostName().split("\\.")[0];
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return UserFolders.variable("HOSTNAME").orElse(System.getProperty("os.name"));
         }
     }

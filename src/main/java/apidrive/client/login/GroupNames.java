@@ -33,7 +33,7 @@ public record GroupNames(Http http, ServerUrl server) {
         try {
             return Optional.of(http.exchange("GET", server.api("account"), BodyPublishers.noBody(),
                     Map.of("Accept", Format.JSON_TYPE), MAX_ANSWER_BYTES).get()).filter(ServerResponse::isSuccess);
-        } catch (ExecutionException e) {
+        } catch (ExecutionException _) {
             return Optional.empty();  // the command's own request reports a server that fails
         }
     }

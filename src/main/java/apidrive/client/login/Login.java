@@ -25,7 +25,7 @@ public record Login(ServerUrl server, String account, String token) {
             Document saved = Format.JSON.readDocument(Files.readAllBytes(file()));
             return Optional.of(new Login(saved.text("Url").flatMap(ServerUrl::tryParse).orElseThrow(),
                     saved.text("Name").orElseThrow(), saved.text("Token").filter(TokenFile::isValid).orElseThrow()));
-        } catch (IOException | ProblemException | NoSuchElementException e) {
+        } catch (IOException | ProblemException | NoSuchElementException _) {
             if (!Files.exists(file())) {
                 return Optional.empty();
             }
@@ -46,8 +46,8 @@ public record Login(ServerUrl server, String account, String token) {
 
     /** Returns the nodes for a server. If the login is for that server, they are read from it and saved with it. */
     public static DriveNodes nodes(ServerUrl server, DriveNodes.Patience patience) {
-        return new DriveNodes(server, at(server).map(login -> SavedNodes.read(server)).orElse(List.of()),
-                found -> at(server).ifPresent(login -> SavedNodes.write(server, found)), patience);
+        return new DriveNodes(server, at(server).map(_ -> SavedNodes.read(server)).orElse(List.of()),
+                found -> at(server).ifPresent(_ -> SavedNodes.write(server, found)), patience);
     }
 
     /** Returns the nodes for a server, for a command that waits the usual time and prints notes on {@code err}. */

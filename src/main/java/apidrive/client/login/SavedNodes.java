@@ -30,9 +30,9 @@ final class SavedNodes {
         try {
             Document saved = Format.JSON.readDocument(Files.readAllBytes(file()));
             List<?> urls = saved.get("Nodes", List.class)
-                    .filter(list -> saved.text("Url").equals(Optional.of(server.toString()))).orElse(List.of());
+                    .filter(_ -> saved.text("Url").equals(Optional.of(server.toString()))).orElse(List.of());
             return urls.stream().flatMap(url -> ServerUrl.tryParse(String.valueOf(url)).stream()).toList();
-        } catch (IOException | ProblemException e) {
+        } catch (IOException | ProblemException _) {
             return List.of();
         }
     }
@@ -41,7 +41,7 @@ final class SavedNodes {
         try {
             UserFolders.replace(file(), Format.JSON.write(new Document().with("Url", server.toString())
                     .with("Nodes", nodes.stream().map(ServerUrl::toString).toList())));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // A command must also work with a read-only folder; the next one asks for the nodes again.
         }
     }

@@ -27,7 +27,7 @@ public record BlobMirror(Http http, Report report, Consumer<String> log) {
             BlobServer server = new BlobServer(url, http);
             report.attempt("list of blobs", () -> {
                 List<String> ids = server.ids();
-                ids.forEach(id -> replicas.computeIfAbsent(id, first -> new ArrayList<>()).add(server));
+                ids.forEach(id -> replicas.computeIfAbsent(id, _ -> new ArrayList<>()).add(server));
                 reachable.add(server);
                 log.accept(url + " has " + ids.size() + " blobs");
             });

@@ -45,7 +45,7 @@ record BlobServer(ServerUrl url, Http http) {
         Path file = Files.createTempFile("blob", null);
         try {
             ServerResponse blob = requireSuccess(await(http.read(route("blob/" + id), Map.of(),
-                    head -> BodySubscribers.mapping(BodySubscribers.ofFile(file), saved -> new byte[0]))));
+                    _ -> BodySubscribers.mapping(BodySubscribers.ofFile(file), _ -> new byte[0]))));
             target.store(id, file, metadata(blob));
         } finally {
             Files.delete(file);

@@ -323,7 +323,7 @@ public final class Membership implements AutoCloseable {
             if (page.size() < MemberTable.MAX_PAGE) {
                 return true;
             }
-            after = page.get(page.size() - 1).id();
+            after = page.getLast().id();
         }
     }
 

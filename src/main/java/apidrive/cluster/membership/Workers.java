@@ -33,7 +33,7 @@ final class Workers implements AutoCloseable {
                     LOG.error("gossip failed; continuing", e);
                 }
             }, delay.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
             LOG.debug("the node is stopping");
         }
     }

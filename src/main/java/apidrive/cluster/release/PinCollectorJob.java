@@ -131,7 +131,7 @@ public final class PinCollectorJob implements Job {
         }
         failures = 0;
         if (page.size() > batch.size()) {
-            UUID last = batch.get(batch.size() - 1);
+            UUID last = batch.getLast();
             pins.saveLastChecked(last);
             return last;
         }

@@ -28,7 +28,7 @@ public record ReleaseSender(ClusterView network, ReplicaStores peers, NodeReleas
             return true;
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("a server did not receive releases", e);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return false;

@@ -64,7 +64,7 @@ public final class RememberedReleases {
         for (CompletableFuture<byte[]> call : calls) {
             try {
                 released.addAll(decode(Futures.join(call)));
-            } catch (ProblemException | PeerFailure e) {
+            } catch (ProblemException | PeerFailure _) {
                 isComplete = false;
             }
         }

@@ -39,7 +39,7 @@ record ExpiringLeaseSync(ClusterView network, ReplicaStores peers, LocalChunks l
             LeaseInfo lease = LeaseInfo.of(entry, now);
             network.placement().replicas(entry.id(), entry.copies()).stream()
                     .filter(replica -> !replica.equals(network.self()) && network.isReachable(replica))
-                    .forEach(replica -> byReplica.computeIfAbsent(replica, node -> new ArrayList<>()).add(lease));
+                    .forEach(replica -> byReplica.computeIfAbsent(replica, _ -> new ArrayList<>()).add(lease));
         }
         byReplica.forEach((replica, leases) -> {
             try {

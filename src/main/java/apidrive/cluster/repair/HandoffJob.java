@@ -107,7 +107,7 @@ public final class HandoffJob implements Job {
         }
         List<InventoryEntry> page = misplaced.isEmpty() ? List.of() : inventory.list(misplaced, after, PAGE, now);
         if (!page.isEmpty()) {
-            after = page.get(page.size() - 1).id();
+            after = page.getLast().id();
             handOff(page.stream().filter(this::isMisplaced).toList(), now);
         }
         if (page.size() == PAGE) {
@@ -153,7 +153,7 @@ public final class HandoffJob implements Job {
     private void handOff(List<InventoryEntry> misplaced, Instant now) {
         Map<NodeId, List<InventoryEntry>> byReplica = new HashMap<>();
         misplaced.forEach(entry -> placement.replicas(entry.id(), entry.copies())
-                .forEach(replica -> byReplica.computeIfAbsent(replica, node -> new ArrayList<>()).add(entry)));
+                .forEach(replica -> byReplica.computeIfAbsent(replica, _ -> new ArrayList<>()).add(entry)));
         Map<ChunkId, Integer> confirmed = new HashMap<>();
         List<HealQueue.Hint> hints = new ArrayList<>();
         byReplica.forEach((replica, chunks) -> confirmedBy(replica, chunks, now).ifPresentOrElse(
@@ -201,7 +201,7 @@ public final class HandoffJob implements Job {
             Set<ChunkId> complete = new HashSet<>(remote.keySet());
             complete.removeAll(pins.update(replicaStore, chunks, remote, Duration.ZERO, now));
             return Optional.of(complete);
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             return Optional.empty();
         }
     }

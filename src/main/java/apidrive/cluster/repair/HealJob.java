@@ -150,7 +150,7 @@ public final class HealJob implements SleepingJob {
                 Math.min(MAX_BATCH, throttle.rate() / BATCHES_PER_SECOND / Chunk.MAX_BYTES));
         List<HealQueue.Task> tasks = queue.claim(now, batch, CLAIM);
         Map<NodeId, List<HealQueue.Task>> byNode = new LinkedHashMap<>();
-        tasks.forEach(task -> byNode.computeIfAbsent(task.hint().node(), node -> new ArrayList<>()).add(task));
+        tasks.forEach(task -> byNode.computeIfAbsent(task.hint().node(), _ -> new ArrayList<>()).add(task));
         byNode.forEach((node, nodeTasks) -> {
             if (node.equals(network.self())) {
                 pull(nodeTasks, now);
@@ -172,7 +172,7 @@ public final class HealJob implements SleepingJob {
                 if (candidates(task).isEmpty()) {
                     giveUp(task);
                 } else if (source.isPresent()) {
-                    bySource.computeIfAbsent(source.get(), node -> new ArrayList<>()).add(task);
+                    bySource.computeIfAbsent(source.get(), _ -> new ArrayList<>()).add(task);
                 } else {
                     retryLater(List.of(task), "no server that may have it answers", now);
                 }
@@ -338,7 +338,7 @@ public final class HealJob implements SleepingJob {
     private void retryLater(List<HealQueue.Task> tasks, String error, Instant now) {
         Map<Integer, List<HealQueue.Hint>> byAttempts = new HashMap<>();
         tasks.forEach(task ->
-                byAttempts.computeIfAbsent(task.attempts(), attempts -> new ArrayList<>()).add(task.hint()));
+                byAttempts.computeIfAbsent(task.attempts(), _ -> new ArrayList<>()).add(task.hint()));
         byAttempts.forEach((attempts, hints) -> queue.retryLater(hints, error, now.plus(pause(attempts))));
     }
 

@@ -170,7 +170,7 @@ final class PeerSync {
         List<LeaseInfo> page = replicaStore.list(toList, listedUntil);
         listedIds += page.size();
         if (!page.isEmpty()) {
-            listedUntil = page.get(page.size() - 1).id();
+            listedUntil = page.getLast().id();
             reconcile(page, local.now());
         }
         if (page.size() < ReplicaStore.MAX_IDS) {
@@ -218,7 +218,7 @@ final class PeerSync {
         List<BlockList.Entry> page = replicaStore.blocks(ChunkId.LOWEST);
         local.blocks().merge(page, local.now());
         while (page.size() == ReplicaStore.MAX_IDS) {
-            page = replicaStore.blocks(page.get(page.size() - 1).id());
+            page = replicaStore.blocks(page.getLast().id());
             local.blocks().merge(page, local.now());
         }
     }

@@ -70,7 +70,7 @@ final class SummaryDiff {
     private static Map<IdPrefix, List<Summary>> byPrefix(List<Summary> summaries) {
         Map<IdPrefix, List<Summary>> byPrefix = new HashMap<>();
         summaries.forEach(summary ->
-                byPrefix.computeIfAbsent(summary.prefix(), prefix -> new ArrayList<>()).add(summary));
+                byPrefix.computeIfAbsent(summary.prefix(), _ -> new ArrayList<>()).add(summary));
         return byPrefix;
     }
 

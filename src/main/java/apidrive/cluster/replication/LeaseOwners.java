@@ -61,7 +61,7 @@ public final class LeaseOwners {
     /** The routes that peers call. A removal needs the directory's signature, which names the receiver. */
     public List<PeerRoute> routes() {
         return !network.isClosed() ? List.of()
-                : List.of(COUNT.route(call -> countHere()), REMOVE.route(this::removeHere));
+                : List.of(COUNT.route(_ -> countHere()), REMOVE.route(this::removeHere));
     }
 
     /** Whether this node has a copy of the chunk that counts against the owner, with all requested copies. */
@@ -102,7 +102,7 @@ public final class LeaseOwners {
             }
         }
         int each = Math.min(copies, 1 + answers.size());
-        sums.replaceAll((id, sum) -> new LeaseOwnerTable.Count((sum.chunks() + each - 1) / each, sum.bytes() / each)
+        sums.replaceAll((id, sum) -> new LeaseOwnerTable.Count(Math.ceilDiv(sum.chunks(), each), sum.bytes() / each)
                 .max(largest.get(id)));
         return sums;
     }
@@ -117,7 +117,7 @@ public final class LeaseOwners {
         for (NodeId peer : peers()) {
             try {
                 inBatches(after -> removeOn(peer, strangers, after, directory));
-            } catch (CompletionException e) {
+            } catch (CompletionException _) {
                 missed++;
             }
         }

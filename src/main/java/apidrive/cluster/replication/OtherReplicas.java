@@ -58,7 +58,7 @@ record OtherReplicas(ClusterView network, ReplicaStores peers, InstantSource clo
     Set<ChunkId> pin(Collection<ChunkId> ids, UUID pin) {
         Set<ChunkId> pinned = new HashSet<>();
         callReplicas(ids, (replicaStore, batch) -> pinned.addAll(
-                replicaStore.pin(batch.stream().collect(Collectors.toMap(id -> id, id -> Set.of(pin))))));
+                replicaStore.pin(batch.stream().collect(Collectors.toMap(id -> id, _ -> Set.of(pin))))));
         return pinned;
     }
 
@@ -69,7 +69,7 @@ record OtherReplicas(ClusterView network, ReplicaStores peers, InstantSource clo
     private void callReplicas(Collection<ChunkId> ids, BiConsumer<ReplicaStore, List<ChunkId>> call) {
         Map<NodeId, List<ChunkId>> byReplica = new HashMap<>();
         ids.forEach(id -> replicasOf(id).forEach(replica ->
-                byReplica.computeIfAbsent(replica, node -> new ArrayList<>()).add(id)));
+                byReplica.computeIfAbsent(replica, _ -> new ArrayList<>()).add(id)));
         byReplica.forEach((replica, some) -> Iterables.partition(some, ReplicaStore.MAX_IDS).forEach(batch -> {
             try {
                 call.accept(peers.replicaStore(replica), batch);

@@ -160,7 +160,7 @@ public final class ReplicatedChunks {
     /** Adds the pin to chunks, here and on the other nodes that have them; returns the chunks that no node has. */
     public Set<ChunkId> pin(Collection<ChunkId> ids, UUID pin) {
         Set<ChunkId> missing = new HashSet<>(ids);
-        missing.removeAll(local.pin(missing.stream().collect(Collectors.toMap(id -> id, id -> Set.of(pin)))));
+        missing.removeAll(local.pin(missing.stream().collect(Collectors.toMap(id -> id, _ -> Set.of(pin)))));
         missing.removeAll(others.pin(ids, pin));
         return missing;
     }

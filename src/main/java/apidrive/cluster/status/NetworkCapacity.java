@@ -63,7 +63,7 @@ public record NetworkCapacity(Membership membership, ClusterView view, ChunkServ
 
     private static Stream<Member> members(Membership membership) {
         return Stream.iterate(membership.table().page(NodeId.LOWEST, MemberTable.MAX_PAGE), page -> !page.isEmpty(),
-                page -> membership.table().page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE))
+                page -> membership.table().page(page.getLast().id(), MemberTable.MAX_PAGE))
                 .flatMap(List::stream);
     }
 }

@@ -72,7 +72,7 @@ public final class ReplicationStatusCollector {
      */
     public ReplicationStatus collect(Instant now) {
         synchronized (counting) {
-            Optional<Servers> compared = Optional.of(servers()).filter(servers -> sync.check().isOk());
+            Optional<Servers> compared = Optional.of(servers()).filter(_ -> sync.check().isOk());
             boolean isUnknown = !sync.hasEndedSecondRound() && lacking.chunks() > 0;
             if (last == null || sync.isCurrent() || compared.isPresent()) {
                 recount(now);

@@ -53,7 +53,7 @@ public final class OutgoingHttp {
                 context.setAttribute(NEW_SOCKET, socket);
                 return tls.upgrade(socket, host, port, attachment, context);
             };
-            return new DefaultHttpClientConnectionOperator(proxy -> new TlsRecordSocket(), ports, names,
+            return new DefaultHttpClientConnectionOperator(_ -> new TlsRecordSocket(), ports, names,
                     scheme -> URIScheme.HTTPS.same(scheme) ? passingSocket : null);
         }
     }
@@ -99,7 +99,7 @@ public final class OutgoingHttp {
                 .setTlsSocketStrategy(ClientTlsStrategyBuilder.create().useSystemProperties()
                         .setSslContext(OutgoingTls.newContext()).buildClassic())
                 .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().http1Config(TRAILER_LIMITS)
-                        .responseParserFactory(ignored -> new BoundedHeadParser(HEADER_LIMITS)).build());
+                        .responseParserFactory(_ -> new BoundedHeadParser(HEADER_LIMITS)).build());
     }
 
     /**

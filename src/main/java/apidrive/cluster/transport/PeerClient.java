@@ -180,7 +180,7 @@ public final class PeerClient implements AutoCloseable {
             return false;
         } catch (ExecutionException e) {
             return !(e.getCause() instanceof PeerFailure failure && failure.kind() == PeerFailure.Kind.REFUSED);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -232,7 +232,7 @@ public final class PeerClient implements AutoCloseable {
                         connection.releaseAndDiscard();
                     }
                 });
-                long offset = clockOffsets.get(peer, unknown -> 0L);  // holds only for times that are read after it
+                long offset = clockOffsets.get(peer, _ -> 0L);  // holds only for times that are read after it
                 Map<String, String> fields =
                         signer.sign(request.path(), request.node(), signer.time() + offset, request.digest());
                 BasicHttpRequest head = new BasicHttpRequest("POST", host, peer.getRawPath() + request.path());
@@ -243,7 +243,7 @@ public final class PeerClient implements AutoCloseable {
                         answerCallback(request, isFirstAttempt, fields.get(RequestSigner.PROOF), connection));
             }
         });
-        return leased.whenComplete((any, failure) -> {
+        return leased.whenComplete((_, failure) -> {
             if (failure != null) {
                 answer.completeExceptionally(failure);
             }

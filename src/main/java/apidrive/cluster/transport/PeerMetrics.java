@@ -30,7 +30,7 @@ final class PeerMetrics {
     }
 
     private Counter bytes(String route, String direction) {
-        return bytes.computeIfAbsent(route + ' ' + direction, key -> Counter.builder("apidrive.peer.bytes")
+        return bytes.computeIfAbsent(route + ' ' + direction, _ -> Counter.builder("apidrive.peer.bytes")
                 .description("Body bytes sent and received in calls to peers").baseUnit("bytes").tag("route", route)
                 .tag("direction", direction).register(registry));
     }
@@ -64,7 +64,7 @@ final class PeerMetrics {
                 bytes(route, "received").increment(answer.length);
             }
             String outcome = outcome(failure);
-            calls.computeIfAbsent(route + ' ' + outcome, key -> Timer.builder("apidrive.peer.calls")
+            calls.computeIfAbsent(route + ' ' + outcome, _ -> Timer.builder("apidrive.peer.calls")
                     .description("Calls to peers, and how long they took").tag("route", route).tag("outcome", outcome)
                     .register(registry)).record(System.nanoTime() - beganNanos, TimeUnit.NANOSECONDS);
         }

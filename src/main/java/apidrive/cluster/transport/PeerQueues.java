@@ -20,7 +20,7 @@ final class PeerQueues {
     /** {@code starter} starts the calls that had to wait. */
     PeerQueues(int connections, Executor starter) {
         this.byPeer = Caffeine.newBuilder().weakValues().executor(Runnable::run)
-                .build(peer -> new FairQueue(connections, FairQueue.UNLIMITED));
+                .build(_ -> new FairQueue(connections, FairQueue.UNLIMITED));
         this.starter = starter;
     }
 
@@ -32,8 +32,8 @@ final class PeerQueues {
     void enqueue(URI peer, String route, CompletableFuture<?> answer, Supplier<CompletableFuture<?>> start) {
         FairQueue.Ticket ticket = byPeer.get(peer).enter(route);
         CompletableFuture<Object> waited = CompletableFuture.anyOf(ticket.admitted(), answer);
-        waited.thenComposeAsync(any -> start.get(), waited.isDone() ? Runnable::run : starter)
-                .whenComplete((any, failure) -> {
+        waited.thenComposeAsync(_ -> start.get(), waited.isDone() ? Runnable::run : starter)
+                .whenComplete((_, failure) -> {
                     ticket.release();
                     if (failure != null && !answer.isDone()) {
                         answer.completeExceptionally(new PeerFailure(PeerFailure.Kind.UNREACHABLE,

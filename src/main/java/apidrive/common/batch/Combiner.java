@@ -89,7 +89,7 @@ public final class Combiner<R> {
     private boolean awaitTurn(Object key, Waiter<R> own) {
         lock.lock();
         try {
-            Line<R> line = lines.computeIfAbsent(key, any -> new Line<>());
+            Line<R> line = lines.computeIfAbsent(key, _ -> new Line<>());
             line.waiting.add(own);
             long leftNanos = maxWait.toNanos();
             while (!own.isTaken && !mayBegin(line, own) && leftNanos > 0) {
@@ -120,7 +120,7 @@ public final class Combiner<R> {
     private long await(Waiter<R> own, long nanos) {
         try {
             return own.changed.awaitNanos(nanos);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return 0;
         }

@@ -55,7 +55,7 @@ public final class FairQueue {
             while (!admitted.isDone() && mayWait.getAsBoolean()) {
                 try {
                     admitted.get(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-                } catch (TimeoutException | ExecutionException e) {
+                } catch (TimeoutException | ExecutionException _) {
                     continue;
                 } catch (InterruptedException e) {
                     release();

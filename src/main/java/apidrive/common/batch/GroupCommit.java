@@ -118,7 +118,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
             for (Thread writer : writers) {
                 writer.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime())));
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         for (QueuedWrite<W, R> left = next(); left != null; left = next()) {
@@ -159,7 +159,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
                     finishTransaction();
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -197,7 +197,7 @@ public final class GroupCommit<W, R> implements AutoCloseable {
     private synchronized void expect(int written, long tookNanos) {
         expected = Math.min(Math.min(limits.goodBatch(), limits.maxBatch()), written + queue.size());
         expectedUntil = clock.getAsLong()
-                + Math.max(LINGER_NANOS, Math.min(tookNanos, MAX_LINGER_FACTOR * LINGER_NANOS));
+                + Math.clamp(tookNanos, LINGER_NANOS, MAX_LINGER_FACTOR * LINGER_NANOS);
     }
 
     private synchronized void finishTransaction() {

@@ -37,7 +37,7 @@ public record AddressRange(InetAddress network, int prefix) {
         }
         try {
             return Optional.of(InetAddress.getByName(literal));
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return Optional.empty();
         }
     }

@@ -41,8 +41,8 @@ public record JoinToken(URI node, UUID directory, SharedKey key) {
             UUID directory = new UUID(in.getLong(), in.getLong());
             SharedKey key = new SharedKey(Arrays.copyOfRange(bytes, in.position(), FIXED_BYTES));
             URI node = URI.create(new String(bytes, FIXED_BYTES, bytes.length - FIXED_BYTES, UTF_8));
-            return Optional.of(new JoinToken(node, directory, key)).filter(token -> Hosts.isCanonical(node));
-        } catch (IllegalArgumentException e) {
+            return Optional.of(new JoinToken(node, directory, key)).filter(_ -> Hosts.isCanonical(node));
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }

@@ -96,7 +96,7 @@ public record NodeConfig(Path data, Serve serve, URI url, URI publicUrl, String 
             try {
                 return Optional.of(new URI(text)).filter(url -> Hosts.isCanonical(url) && url.getPort() <= 0xFFFF
                         && text.matches("smtps?://([^:@]+@)?[^@/]+:\\d{1,5}"));
-            } catch (URISyntaxException e) {
+            } catch (URISyntaxException _) {
                 return Optional.empty();
             }
         }

@@ -53,7 +53,7 @@ final class ProtocolSettingsReader {
                 values.addError(name(PORT_PROTOCOLS) + " must not name " + name(PORT)
                         + ", which other nodes connect to");
             } else {
-                ports.computeIfAbsent(number, none -> EnumSet.noneOf(ProtocolName.class))
+                ports.computeIfAbsent(number, _ -> EnumSet.noneOf(ProtocolName.class))
                         .addAll(named(PORT_PROTOCOLS, rule.group(2)));
             }
         }

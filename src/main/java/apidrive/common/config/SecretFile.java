@@ -26,7 +26,7 @@ public final class SecretFile {
         Path draft = draft(file, lines);
         try {
             Files.createLink(file, draft);  // unlike a rename, this never replaces a file
-        } catch (FileAlreadyExistsException e) {
+        } catch (FileAlreadyExistsException _) {
             // the other process came first
         } finally {
             Files.delete(draft);

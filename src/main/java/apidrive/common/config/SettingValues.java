@@ -70,7 +70,7 @@ final class SettingValues {
             if (number >= min && number <= max) {
                 return number;
             }
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             // reported below, with the range
         }
         return reject(setting, "must be a whole number from " + min + " to " + max, 0L);
@@ -132,7 +132,7 @@ final class SettingValues {
             if (!text(setting).isEmpty()) {
                 return Optional.of(Settings.path(text(setting)));
             }
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             // reported below
         }
         return reject(setting, "must be a path", Optional.empty());
@@ -184,7 +184,7 @@ final class SettingValues {
             boolean hasExtras = url.getQuery() != null || url.getFragment() != null || url.getUserInfo() != null;
             boolean isValid = isHttp && Hosts.isCanonical(url) && !hasExtras;
             return isValid ? Optional.of(url) : Optional.empty();
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             return Optional.empty();
         }
     }

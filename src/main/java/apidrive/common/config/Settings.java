@@ -205,12 +205,10 @@ public final class Settings {
             Runnable ifUnknown) {
         SettingName name = names().stream().filter(known -> spelling.apply(known).equals(key))
                 .findFirst().orElse(null);
-        if (name instanceof Setting setting) {
-            ifCurrent.accept(setting);
-        } else if (name instanceof RemovedSetting setting) {
-            removed.add(setting);
-        } else {
-            ifUnknown.run();
+        switch (name) {
+            case Setting setting -> ifCurrent.accept(setting);
+            case RemovedSetting setting -> removed.add(setting);
+            case null, default -> ifUnknown.run();
         }
     }
 

@@ -41,7 +41,7 @@ final class StoreSettingsReader {
                 .stream()).toList();
         return new DesktopConfig(values.text(MEMBER_HOST), values.optionalPort(MEMBER_PORT),
                 values.optionalPort(MEMBER_TLS_PORT), urls,
-                Optional.ofNullable(url).filter(set -> !values.text(URL).isEmpty()).map(URI::getHost));
+                Optional.ofNullable(url).filter(_ -> !values.text(URL).isEmpty()).map(URI::getHost));
     }
 
     private Map<String, String> objectStore() {

@@ -45,7 +45,7 @@ public final class DelayedExecutor implements Executor, AutoCloseable {
         if (!isScheduled.get() && isScheduled.compareAndSet(false, true)) {
             try {
                 timer.schedule(this::runDue, delayNanos / TICKS, TimeUnit.NANOSECONDS);
-            } catch (RejectedExecutionException e) {
+            } catch (RejectedExecutionException _) {
                 queue.clear();  // closed
             }
         }

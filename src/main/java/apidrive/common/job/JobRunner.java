@@ -132,7 +132,7 @@ public final class JobRunner implements AutoCloseable {
             if (!executor.awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("a job did not stop within {}", STOP_TIMEOUT);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -166,7 +166,7 @@ public final class JobRunner implements AutoCloseable {
                 status = status.withNextRun(clock.instant().plus(wait));
                 isDue = true;
                 next = executor.schedule(this, wait.toNanos(), TimeUnit.NANOSECONDS);
-            } catch (RejectedExecutionException e) {
+            } catch (RejectedExecutionException _) {
                 LOG.debug("job stopped name={}", job.name());
             }
         }

@@ -30,11 +30,11 @@ public final class SharedRun<T> {
     public Optional<T> await() {
         try {
             return Optional.of(running().get(timeout.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             return Optional.empty();
         } catch (ExecutionException e) {
             throw Futures.cause(e);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Optional.empty();
         }
@@ -44,7 +44,7 @@ public final class SharedRun<T> {
     public Optional<T> latest() {
         try {
             return await().or(() -> last);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return Optional.empty();
         }
     }

@@ -51,7 +51,7 @@ public final class Threads {
     public static boolean acquire(Semaphore permits, Duration maxWait) {
         try {
             return permits.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return permits.tryAcquire();
         }
@@ -60,9 +60,9 @@ public final class Threads {
     /** Sleeps. Returns false if the thread was interrupted, and leaves its interrupt flag set. */
     public static boolean sleep(Duration time) {
         try {
-            Thread.sleep(time.toMillis());
+            Thread.sleep(time);
             return true;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }

@@ -66,7 +66,7 @@ public final class Mailer implements AutoCloseable {
         try {
             executor.execute(() -> sendInBackground(mail));
             return true;
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
             LOG.warn("e-mail not sent: too many are waiting");
             return false;
         }

@@ -40,7 +40,7 @@ public final class ChunkedFile implements Closeable {
 
     /** The number of chunks; 0 for an empty file. */
     public int count() {
-        return (int) ((length + Chunk.MAX_BYTES - 1) / Chunk.MAX_BYTES);
+        return (int) Math.ceilDiv(length, Chunk.MAX_BYTES);
     }
 
     /** The chunk's size in bytes, 1 to 65,536. */

@@ -107,7 +107,7 @@ public final class ManifestReader {
             throw malformed("an entry has no " + (id == null ? "Id" : "Order"));
         }
         builder.add(order, id, List.copyOf(urls.values()), size == null ? OptionalInt.empty()
-                : OptionalInt.of((int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, size))),
+                : OptionalInt.of(Math.clamp(size, Integer.MIN_VALUE, Integer.MAX_VALUE)),
                 Optional.ofNullable(digest));
     }
 

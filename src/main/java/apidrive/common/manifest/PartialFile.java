@@ -219,7 +219,7 @@ public final class PartialFile implements Closeable {
         Files.move(whole, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         try {
             Fsync.folder(target.toAbsolutePath().getParent());
-        } catch (IOException e) {
+        } catch (IOException _) {
             // some network file systems cannot flush a folder; the file itself is durable
         }
     }

@@ -35,8 +35,8 @@ public final class ClientNetwork {
         for (int i = 0; i < IPV6_NETWORK_GROUPS; i++) {
             groups.add(Integer.toHexString(Short.toUnsignedInt(address.getShort())));
         }
-        while (!groups.isEmpty() && groups.get(groups.size() - 1).equals("0")) {
-            groups.remove(groups.size() - 1);
+        while (!groups.isEmpty() && groups.getLast().equals("0")) {
+            groups.removeLast();
         }
         return String.join(":", groups) + "::";
     }

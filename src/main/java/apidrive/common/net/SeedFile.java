@@ -44,7 +44,7 @@ public record SeedFile(List<List<String>> groups, List<String> errors) {
             }
             Matcher server = SERVER.matcher(isGrouped && entry.matches() ? entry.group(1).strip() : line);
             if (server.matches()) {
-                groups.computeIfAbsent(group, name -> new ArrayList<>())
+                groups.computeIfAbsent(group, _ -> new ArrayList<>())
                         .add(new Seed(server.group(1), server.group(2) == null ? 0 : Long.parseLong(server.group(2))));
             } else if (!line.isEmpty()) {
                 errors.add("line " + number + " is neither a URL nor a group: " + line);

@@ -22,7 +22,7 @@ public final class Fsync {
     public static void folder(Path folder) throws IOException {
         try (FileChannel channel = FileChannel.open(folder)) {
             channel.force(true);
-        } catch (AccessDeniedException e) {
+        } catch (AccessDeniedException _) {
             // Windows opens no folder; PostgreSQL skips this step there too
         }
     }

@@ -52,7 +52,7 @@ public final class Placement {
         this.zones = new int[servers.length];
         Map<String, Integer> numbers = new HashMap<>();
         for (int i = 0; i < servers.length; i++) {
-            zones[i] = numbers.computeIfAbsent(servers[i].zone(), zone -> numbers.size());
+            zones[i] = numbers.computeIfAbsent(servers[i].zone(), _ -> numbers.size());
         }
         this.zoneCount = numbers.size();
         this.rankings = new AtomicReferenceArray<>(1 << bits);
@@ -177,7 +177,7 @@ public final class Placement {
         }
         for (int i = 0; i < weights.length; i++) {
             double fair = (double) partitions * copies * servers[i].weight() / total;
-            double factor = Math.max(1 / MAX_CORRECTION, Math.min(MAX_CORRECTION, fair / Math.max(1, assigned[i])));
+            double factor = Math.clamp(fair / Math.max(1, assigned[i]), 1 / MAX_CORRECTION, MAX_CORRECTION);
             weights[i] *= StrictMath.pow(factor, CORRECTION);
         }
     }

@@ -86,7 +86,7 @@ public final class Database {
     private final Listener listener;
 
     public Database(DataSource source) {
-        this(source::getConnection, Supplier::get, Optional.empty(), hasWritten -> { });
+        this(source::getConnection, Supplier::get, Optional.empty(), _ -> { });
     }
 
     private Database(Connections connections, Limit limit, Optional<Step> beforeCommit, Listener listener) {
@@ -97,7 +97,7 @@ public final class Database {
     }
 
     public static Database of(Connections connections) {
-        return new Database(connections, Supplier::get, Optional.empty(), hasWritten -> { });
+        return new Database(connections, Supplier::get, Optional.empty(), _ -> { });
     }
 
     public Database withListener(Listener next) {
@@ -261,7 +261,7 @@ public final class Database {
     private static void rollBack(Connection connection) {
         try {
             connection.rollback();
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             discard(connection);
         }
     }
@@ -269,7 +269,7 @@ public final class Database {
     private static void restoreAutoCommit(Connection connection) {
         try {
             connection.setAutoCommit(true);
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             discard(connection);
         }
     }

@@ -20,7 +20,7 @@ public record Page<T>(List<T> items, boolean hasMore) {
 
     /** Returns the item after which the next page begins; empty if this is the last page, or has no item. */
     public Optional<T> continuesAfter() {
-        return hasMore && !items.isEmpty() ? Optional.of(items.get(items.size() - 1)) : Optional.empty();
+        return hasMore && !items.isEmpty() ? Optional.of(items.getLast()) : Optional.empty();
     }
 
     /**

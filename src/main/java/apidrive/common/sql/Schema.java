@@ -26,7 +26,7 @@ public enum Schema {
 
     /** Whether the database has this schema, in any version. */
     public boolean existsIn(Database database) {
-        return database.first(EXISTS, row -> true, schema).isPresent();
+        return database.first(EXISTS, _ -> true, schema).isPresent();
     }
 
     /** The name of the schema in PostgreSQL. */

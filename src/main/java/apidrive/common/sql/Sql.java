@@ -145,7 +145,7 @@ public final class Sql {
 
     /** Whether a query returns a row. */
     public static boolean exists(Connection connection, String sql, Object... values) throws SQLException {
-        return first(connection, sql, row -> true, values).isPresent();
+        return first(connection, sql, _ -> true, values).isPresent();
     }
 
     /** Returns an array of the SQL type {@code type}, such as bigint, with one value for each item. */

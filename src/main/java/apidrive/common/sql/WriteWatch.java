@@ -23,6 +23,7 @@ final class WriteWatch implements AutoCloseable {
     }
 
     /** Records a statement that has succeeded, and whether it changed or returned any row. */
+    @SuppressWarnings("ReferenceEquality")  // this very connection
     static void record(Connection connection, String sql, boolean hasRows) throws SQLException {
         WriteWatch watch = CURRENT.get();
         if (watch != null && watch.watched == connection) {

@@ -136,32 +136,23 @@ final class BsonBody {
     }
 
     private static void writeValue(BsonBinaryWriter writer, Object value) {
-        if (value == null) {
-            writer.writeNull();
-        } else if (value instanceof String text) {
-            writer.writeString(text);
-        } else if (value instanceof Boolean flag) {
-            writer.writeBoolean(flag);
-        } else if (value instanceof Integer number) {
-            writer.writeInt32(number);
-        } else if (value instanceof Long number) {
-            writer.writeInt64(number);
-        } else if (value instanceof Double number) {
-            writer.writeDouble(number);
-        } else if (value instanceof byte[] bytes) {
-            writer.writeBinaryData(new BsonBinary(bytes));
-        } else if (value instanceof ChunkId id) {
-            writer.writeBinaryData(new BsonBinary(BsonBinarySubType.UUID_STANDARD, id.toDotNet()));
-        } else if (value instanceof Instant instant) {
-            writer.writeDateTime(instant.toEpochMilli());
-        } else if (value instanceof List<?> list) {
-            writer.writeStartArray();
-            list.forEach(element -> writeValue(writer, element));
-            writer.writeEndArray();
-        } else if (value instanceof Document document) {
-            writeDocument(writer, document);
-        } else {
-            throw new IllegalArgumentException("a body cannot hold a " + value.getClass().getName());
+        switch (value) {
+            case null -> writer.writeNull();
+            case String text -> writer.writeString(text);
+            case Boolean flag -> writer.writeBoolean(flag);
+            case Integer number -> writer.writeInt32(number);
+            case Long number -> writer.writeInt64(number);
+            case Double number -> writer.writeDouble(number);
+            case byte[] bytes -> writer.writeBinaryData(new BsonBinary(bytes));
+            case ChunkId id -> writer.writeBinaryData(new BsonBinary(BsonBinarySubType.UUID_STANDARD, id.toDotNet()));
+            case Instant instant -> writer.writeDateTime(instant.toEpochMilli());
+            case List<?> list -> {
+                writer.writeStartArray();
+                list.forEach(element -> writeValue(writer, element));
+                writer.writeEndArray();
+            }
+            case Document document -> writeDocument(writer, document);
+            default -> throw new IllegalArgumentException("a body cannot hold a " + value.getClass().getName());
         }
     }
 }

@@ -75,7 +75,7 @@ public final class Document {
         if (value instanceof String text) {
             try {
                 return Optional.of(Base64.getDecoder().decode(text));
-            } catch (IllegalArgumentException e) {
+            } catch (IllegalArgumentException _) {
                 return Optional.empty();
             }
         }

@@ -44,7 +44,7 @@ public final class Durations {
         }
         try {
             return Optional.of(Duration.parse(text)).filter(duration -> !duration.isNegative());
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             return Optional.empty();
         }
     }

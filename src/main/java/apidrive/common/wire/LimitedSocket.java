@@ -60,7 +60,7 @@ public final class LimitedSocket extends Socket {
                         received.addAndGet(count);
                         remaining.addAndGet(-Math.max(count, 0));
                         return count;
-                    } catch (SocketTimeoutException e) {
+                    } catch (SocketTimeoutException _) {
                         continue;
                     }
                 }

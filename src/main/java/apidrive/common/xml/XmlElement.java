@@ -71,7 +71,7 @@ public final class XmlElement {
                 throw new MalformedXml("The root of the document must be " + rootName + ".");
             }
             return root;
-        } catch (XMLStreamException | CharacterCodingException e) {
+        } catch (XMLStreamException | CharacterCodingException _) {
             throw new MalformedXml("The body must be a well-formed " + rootName + " document in UTF-8.");
         }
     }
@@ -162,7 +162,7 @@ public final class XmlElement {
 
     /** Returns valid XML without a declaration. Each {@linkplain #isInvalid invalid} character becomes U+FFFD. */
     public String toXml() {
-        return write(new StringBuilder(), invalid -> "\uFFFD").toString();
+        return write(new StringBuilder(), _ -> "\uFFFD").toString();
     }
 
     /** Returns XML as Amazon writes it: an invalid character becomes a reference such as {@code &#1;}. */

@@ -93,7 +93,7 @@ public final class Dump {
     /** Returns the number of the last migration that the dumped directory had. The first call verifies the file. */
     public int schemaVersion() {
         if (schemaVersion.isEmpty()) {
-            try (DumpLoader loader = open(bytes -> { })) {
+            try (DumpLoader loader = open(_ -> { })) {
                 schemaVersion = OptionalInt.of(loader.schemaVersion());
             }
         }

@@ -87,7 +87,7 @@ public final class LocalDumps implements DumpHolder {
     }
 
     boolean hasBytes(SignedDump dump) {
-        return database.first(HAS_BYTES, row -> true, dump.sha256().bytes()).isPresent();
+        return database.first(HAS_BYTES, _ -> true, dump.sha256().bytes()).isPresent();
     }
 
     @Override

@@ -81,10 +81,10 @@ public final class PeerDumps implements DumpHolder {
     /** Returns the routes for a node's dumps. A node that knows its directory lists no dump of another. */
     public static List<PeerRoute> routes(LocalDumps local, ClusterView network, KnownDirectory directory) {
         return List.of(
-                route(MEMBERS, 0, in -> UTF_8.encode(Stream.of(network.reachable(), network.unreachable())
+                route(MEMBERS, 0, _ -> UTF_8.encode(Stream.of(network.reachable(), network.unreachable())
                         .flatMap(Collection::stream).flatMap(node -> network.url(node).stream()).map(URI::toString)
                         .collect(Collectors.joining("\n")))),
-                route(LIST, 0, in -> encode(local.list())),
+                route(LIST, 0, _ -> encode(local.list())),
                 route(ANNOUNCE, SignedDump.MAX_BYTES, in -> {
                     SignedDump dump = new SignedDump(in.array());
                     if (directory.id().filter(own -> !own.uuid().equals(dump.directory())).isPresent()) {
@@ -158,7 +158,7 @@ public final class PeerDumps implements DumpHolder {
     private static <T> T parse(byte[] message, Function<ByteBuffer, T> parser) {
         try {
             return parser.apply(ByteBuffer.wrap(message));
-        } catch (BufferUnderflowException e) {
+        } catch (BufferUnderflowException _) {
             throw MALFORMED.because("a message about dumps is too short");
         }
     }

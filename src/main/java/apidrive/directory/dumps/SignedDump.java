@@ -124,7 +124,7 @@ public final class SignedDump {
     }
 
     int parts() {
-        return (int) ((size + PART_BYTES - 1) / PART_BYTES);
+        return (int) Math.ceilDiv(size, PART_BYTES);
     }
 
     byte[] encoded() {

@@ -88,7 +88,7 @@ public final class OfficePdfs {
         if (!PictureFormat.detect(source).equals(Optional.of(PictureFormat.OFFICE))) {
             throw UNSUPPORTED_MEDIA_TYPE.because("This file is not an office file in a format that the server knows");
         }
-        return Converter.LIBRE_OFFICE.path().filter(any -> parsers.isConfined()).orElseThrow(() ->
+        return Converter.LIBRE_OFFICE.path().filter(_ -> parsers.isConfined()).orElseThrow(() ->
                 UNSUPPORTED_MEDIA_TYPE.because("The server needs LibreOffice and a sandbox to show office files"));
     }
 }

@@ -13,7 +13,7 @@ public record Thumbnail(String mediaType, byte[] bytes) {
 
     /** Accepts only a JPEG or PNG of limited size, because the bytes come from a parser process. */
     static Thumbnail of(byte[] bytes) throws UnreadableFile {
-        return PictureFormat.detect(bytes).map(MEDIA_TYPES::get).filter(type -> bytes.length <= MAX_BYTES)
+        return PictureFormat.detect(bytes).map(MEDIA_TYPES::get).filter(_ -> bytes.length <= MAX_BYTES)
                 .map(type -> new Thumbnail(type, bytes)).orElseThrow(UnreadableFile::damaged);
     }
 }

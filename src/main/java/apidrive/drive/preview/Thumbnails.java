@@ -46,7 +46,7 @@ public final class Thumbnails {
 
     /** Returns the smallest size of thumbnails that has this many pixels on a side, or else the largest. */
     public static long sizeFor(long pixels) {
-        return SIZES.stream().filter(size -> size >= pixels).findFirst().orElse(SIZES.get(SIZES.size() - 1));
+        return SIZES.stream().filter(size -> size >= pixels).findFirst().orElse(SIZES.getLast());
     }
 
     /**

@@ -123,7 +123,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         Optional<Store> objectStore = services.direct().storeFor(destination.space(), upload.length());
         if (objectStore.isPresent() && upload.length() < 0) {
             byte[] first = bytes.readNBytes(DirectUploads.MIN_BYTES);
-            objectStore = objectStore.filter(store -> first.length == DirectUploads.MIN_BYTES);
+            objectStore = objectStore.filter(_ -> first.length == DirectUploads.MIN_BYTES);
             bytes = prepend(first, DirectUploads.MIN_BYTES, bytes);
         }
         if (objectStore.isPresent()) {
@@ -225,7 +225,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
         SpaceSettings settings = services.directory().settings(destination.space());
         boolean isDefault = settings.copies().isEmpty() && !settings.isCompressed() && !mayBeInline(destination, size);
         if (isDefault && FilePath.isPublic(destination.space()) == key.isEmpty()) {
-            LongStream.range(0, size / PINNED_PER_CHUNK).forEach(i -> limit.admit().run());
+            LongStream.range(0, size / PINNED_PER_CHUNK).forEach(_ -> limit.admit().run());
             Optional<PrivateContent> content =
                     hashes.map(all -> new PrivateContent(new ContentEncoding(key.get(), false), all.md5()));
             return StoredUpload.of(services.pinner().pin(plain, upload.label(), services.directory().newPin(caller)),

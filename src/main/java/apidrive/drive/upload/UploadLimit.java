@@ -9,9 +9,9 @@ import java.util.function.LongConsumer;
  * @param admit            counts one chunk, before it is stored
  */
 public record UploadLimit(LongConsumer requireRemaining, Runnable admit) {
-    public static final UploadLimit NONE = new UploadLimit(chunks -> { }, () -> { });
+    public static final UploadLimit NONE = new UploadLimit(_ -> { }, () -> { });
     /** For a drive that belongs to no request, and so has no client to count chunks against. */
-    public static final UploadLimit NO_UPLOADS = new UploadLimit(chunks -> refuse(), UploadLimit::refuse);
+    public static final UploadLimit NO_UPLOADS = new UploadLimit(_ -> refuse(), UploadLimit::refuse);
 
     private static void refuse() {
         throw new IllegalStateException("this drive cannot store bytes");

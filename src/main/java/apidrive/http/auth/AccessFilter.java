@@ -84,7 +84,7 @@ public final class AccessFilter extends HttpFilter {
             Authenticator.admitLimited(request);
         }
         if (route.needsAdministrator(request.getMethod())) {
-            Optional<Identity> backup = AuthHeaders.token(request).filter(token -> route.has(Route.Flag.BACKUP))
+            Optional<Identity> backup = AuthHeaders.token(request).filter(_ -> route.has(Route.Flag.BACKUP))
                     .flatMap(this::findBackupToken);
             Identity identity =
                     backup.orElseGet(() -> authenticator.requireAtOnce(request, AuthHeaders.isSafe(request)));

@@ -52,7 +52,7 @@ public final class AuthHeaders {
     private static Optional<String> basic(HttpServletRequest request) {
         try {
             return scheme(request, "Basic ").map(text -> new String(Base64.getDecoder().decode(text), UTF_8));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }

@@ -93,7 +93,7 @@ public final class Authenticator {
      */
     public Answer run(HttpServletRequest request, boolean looksUpPath, Work work) throws IOException {
         Optional<Identity> reused = AuthHeaders.credential(request)
-                .filter(any -> looksUpPath && AuthHeaders.isSafe(request)).flatMap(recent::reusable);
+                .filter(_ -> looksUpPath && AuthHeaders.isSafe(request)).flatMap(recent::reusable);
         if (reused.isEmpty()) {
             return work.answer(find(request).map(identity -> admit(identity, request)));
         }
@@ -150,7 +150,7 @@ public final class Authenticator {
         String credential = AuthHeaders.credential(request).orElseThrow(() -> signInFirst(request));
         if (!directory.isUp()) {
             Optional<Identity> known = recent.before(directory.sinceLastUp(), credential)
-                    .filter(identity -> mayBeStale).or(() -> nodeSessions.find(request));
+                    .filter(_ -> mayBeStale).or(() -> nodeSessions.find(request));
             if (known.isPresent()) {
                 return admit(known.get(), request);
             }
@@ -267,7 +267,7 @@ public final class Authenticator {
         }
         return new Caller(identity.map(Identity::name).orElse(Subjects.EVERYBODY), client,
                 identity.filter(Identity::isAdministrator).isPresent(), identity.flatMap(Identity::account),
-                secret.filter(text -> isAdmitted).map(Subjects::secret), subjects, Set.of(),
+                secret.filter(_ -> isAdmitted).map(Subjects::secret), subjects, Set.of(),
                 identity.flatMap(Identity::token), identity.map(Identity::limit).orElse(CredentialLimit.NONE),
                 owner(request, identity), identity.flatMap(Identity::session), Optional.empty());
     }
@@ -289,7 +289,7 @@ public final class Authenticator {
                 recent.update(credential, found);
                 return found;
             }
-        } catch (SqlFailure | ProblemException e) {
+        } catch (SqlFailure | ProblemException _) {
             return recent.before(directory.sinceLastUp(), credential);
         }
         return recent.before(directory.sinceLastUp(), credential).or(() -> nodeSessions.find(request));

@@ -62,7 +62,7 @@ public final class CorsFilter implements Filter {
             return;
         }
         Optional<String> announcedMethod = Optional.ofNullable(request.getHeader("Access-Control-Request-Method"))
-                .filter(method -> request.getMethod().equals("OPTIONS"));
+                .filter(_ -> request.getMethod().equals("OPTIONS"));
         Optional<ProblemException> refusal = check(request, announcedMethod.orElse(request.getMethod()));
         if (refusal.isPresent()) {
             requestMetrics.answer(request, response, () -> ProblemAnswers.refusal(refusal.get(), request));

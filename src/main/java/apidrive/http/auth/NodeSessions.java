@@ -55,7 +55,7 @@ public final class NodeSessions implements IdentitySource {
 
     @Override
     public Optional<Identity> find(HttpServletRequest request) {
-        return AuthHeaders.credential(request).flatMap(text -> find(text, false)).map(id -> OPERATOR);
+        return AuthHeaders.credential(request).flatMap(text -> find(text, false)).map(_ -> OPERATOR);
     }
 
     private Optional<UUID> find(String text, boolean isLink) {

@@ -26,6 +26,7 @@ final class BlockingRequest extends HttpServletRequestWrapper {
     }
 
     @Override
+    @SuppressWarnings("JdkObsolete")  // the Servlet API demands UnsupportedEncodingException
     public BufferedReader getReader() throws IOException {
         if (reader == null) {
             String charset = Objects.requireNonNullElse(getCharacterEncoding(), StandardCharsets.ISO_8859_1.name());

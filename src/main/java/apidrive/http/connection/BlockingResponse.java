@@ -33,6 +33,7 @@ final class BlockingResponse extends HttpServletResponseWrapper {
     }
 
     @Override
+    @SuppressWarnings("JdkObsolete")  // the Servlet API demands UnsupportedEncodingException
     public PrintWriter getWriter() throws IOException {
         if (writer == null) {
             writer = new PrintWriter(new OutputStreamWriter(body, getCharacterEncoding()));

@@ -145,7 +145,7 @@ final class Container {
     static boolean isRecycled(HttpServletResponse response) {
         try {
             return isTomcat(response) && field(unwrap(response), "response") == null;
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             return false;
         }
     }

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.common.gate.RequestClass;
-import com.google.common.collect.Lists;
 
 /** Cancels the requests that keep places or memory which others need. Only the timer's thread uses it. */
 final class Evictions {
@@ -41,7 +40,7 @@ final class Evictions {
                 .sorted(Comparator.comparing(Sample::lag)).toList();
         limitWaitingBytes(fastestFirst.stream().filter(sample -> sample.waitingBytes() > 0).toList());
         if (System.nanoTime() - pausedUntil > 0) {
-            List<Place> slowestFirst = Lists.reverse(fastestFirst).stream()
+            List<Place> slowestFirst = fastestFirst.reversed().stream()
                     .filter(sample -> sample.lag().compareTo(TOLERATED_LAG) > 0)
                     .map(sample -> sample.exchange().place()).filter(Place::isHeld).toList();
             Stream.of(RequestClass.values()).forEach(type -> freePlaces(type, slowestFirst));

@@ -395,7 +395,7 @@ final class Exchange implements BodyOwner, AsyncListener {
                 }
                 wait(CONTAINER_CALL_TIME.toMillis());
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -106,7 +106,7 @@ public final class GateFilter implements Filter {
             threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
             discarder.shutdownNow();
             discarder.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -65,7 +65,7 @@ final class TomcatInternals {
             return Stream.<Class<?>>iterate(tomcat.loadClass("org.apache." + names[0]), Objects::nonNull,
                     Class::getSuperclass).anyMatch(type -> Stream.<Member[]>of(type.getDeclaredFields(),
                     type.getDeclaredMethods()).flatMap(Stream::of).anyMatch(one -> one.getName().equals(names[1])));
-        } catch (ClassNotFoundException | LinkageError e) {
+        } catch (ClassNotFoundException | LinkageError _) {
             return false;
         }
     }

@@ -48,7 +48,7 @@ public record TomcatSettings(List<String> missingAttributes, boolean logsUrls) {
             Object request = call(field(unwrap(response), "response"), "getRequest");
             return Optional.of(new TomcatSettings(missingAttributes(call(request, "getConnector")),
                     logsUrls(call(request, "getContext"))));
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             return Optional.empty();  // the node has logged at its start that this Tomcat is not fully supported
         }
     }
@@ -75,7 +75,7 @@ public record TomcatSettings(List<String> missingAttributes, boolean logsUrls) {
         String getter = "get" + Character.toUpperCase(name.charAt(0)) + name.substring(1);
         try {
             return Optional.of(String.valueOf(call(owner, getter)));
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             return Optional.empty();
         }
     }

@@ -79,7 +79,7 @@ public final class ByteRanges {
     private static long number(String digits) {
         try {
             return Long.parseLong(digits);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return Long.MAX_VALUE;
         }
     }
@@ -101,7 +101,7 @@ public final class ByteRanges {
     private static List<Span> merge(List<Span> spans) {
         List<Span> merged = new ArrayList<>();
         for (Span span : spans.stream().sorted(Comparator.comparingLong(Span::first)).toList()) {
-            Span before = merged.isEmpty() ? null : merged.get(merged.size() - 1);
+            Span before = merged.isEmpty() ? null : merged.getLast();
             if (before != null && span.first() - before.last() <= MERGE_GAP) {
                 merged.set(merged.size() - 1, new Span(before.first(), Math.max(before.last(), span.last())));
             } else {

@@ -80,7 +80,7 @@ final class MultipartReader {
     /** An empty part without a header is the file only in a form that has no other: Cloudstrype's empty chunk. */
     private Optional<FilePart> emptyFile() {
         return Optional.of(new FilePart(Optional.empty(), Optional.empty(), InputStream.nullInputStream()))
-                .filter(file -> hasEmptyBarePart && fileNameMarksFile);
+                .filter(_ -> hasEmptyBarePart && fileNameMarksFile);
     }
 
     /** In this variant, delimiters lack their two hyphens, and the file has no header and no closing delimiter. */
@@ -144,14 +144,16 @@ final class MultipartReader {
         Document header = new Document();
         try {
             for (EntityState state = tokens.next(); state != EntityState.T_BODY; state = tokens.next()) {
-                if (state == EntityState.T_END_OF_STREAM) {
-                    return Optional.empty();
-                } else if (state == EntityState.T_START_BODYPART) {
-                    tokens.setRecursionMode(RecursionMode.M_FLAT);  // a file can be a MIME message itself
-                } else if (state == EntityState.T_FIELD) {
-                    header.with(tokens.getField().getName(), value(tokens.getField()));
-                } else if (state == EntityState.T_PREAMBLE || state == EntityState.T_EPILOGUE) {
-                    Bodies.read(tokens.getInputStream(), -1, MAX_FIELD_BYTES);  // mime4j would skip any length
+                switch (state) {
+                    case T_END_OF_STREAM -> {
+                        return Optional.empty();
+                    }
+                    // A file can be a MIME message itself.
+                    case T_START_BODYPART -> tokens.setRecursionMode(RecursionMode.M_FLAT);
+                    case T_FIELD -> header.with(tokens.getField().getName(), value(tokens.getField()));
+                    // mime4j would skip any length.
+                    case T_PREAMBLE, T_EPILOGUE -> Bodies.read(tokens.getInputStream(), -1, MAX_FIELD_BYTES);
+                    default -> { }
                 }
             }
         } catch (MimeException | MimeIOException e) {

@@ -27,7 +27,7 @@ public record Claims(Map<String, Object> values, String groupsClaim) {
         String subject = text("sub").orElseThrow();
         return new Person(text("iss").orElseThrow(), subject,
                 text("preferred_username").or(() -> text("email")).or(() -> text("name")).orElse(subject),
-                text("name"), text("email").filter(any -> !isEmailUnverified()), groups().orElse(Set.of()));
+                text("name"), text("email").filter(_ -> !isEmailUnverified()), groups().orElse(Set.of()));
     }
 
     /** Whether user info could add nothing. */

@@ -56,7 +56,7 @@ public final class OidcCheck {
         add(steps, KEYS, () -> keys(client));
         add(steps, CLIENT, () -> credentials(client));
         client.settings().redirectUris().forEach(uri -> add(steps, REDIRECT, () -> redirect(client, uri)));
-        return steps;
+        return List.copyOf(steps);
     }
 
     /** Says what these claims would mean for a sign-in. Throws FORBIDDEN like {@link Claims#person}. */

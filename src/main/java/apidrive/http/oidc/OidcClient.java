@@ -189,7 +189,7 @@ public record OidcClient(OidcHttp http, Provider provider, OidcSettings settings
     private static <T> T parse(String failure, HTTPResponse answer, Parser<T> parser) {
         try {
             return parser.parse(answer);
-        } catch (ParseException | java.text.ParseException | RuntimeException e) {  // some input throws unchecked
+        } catch (ParseException | java.text.ParseException | RuntimeException _) {  // some input throws unchecked
             throw PROVIDER_FAILED.because(failure);
         }
     }

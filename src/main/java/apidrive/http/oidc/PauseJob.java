@@ -38,7 +38,7 @@ public record PauseJob(Providers providers, SignInRules rules, OidcHttp http) im
                 List<CheckStep> steps = OidcCheck.run(http, provider);
                 if (!CheckStep.havePassed(steps)) {
                     LOG.warn("single sign-on does not work, so no credentials pause cause={}",
-                            steps.get(steps.size() - 1).detail());
+                            steps.getLast().detail());
                 }
                 rules.recordCheck(OIDC, CheckStep.havePassed(steps), now);
             });

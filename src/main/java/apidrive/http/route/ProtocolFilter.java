@@ -143,7 +143,7 @@ public final class ProtocolFilter extends HttpFilter {
     /** Returns the protocols of the ports that are not dedicated. */
     private ProtocolGroup shared() {
         DrivePolicy policy = authenticator.policy();
-        return sharedByOlderProtocols.computeIfAbsent(policy.olderProtocols(), systems ->
+        return sharedByOlderProtocols.computeIfAbsent(policy.olderProtocols(), _ ->
                 new ProtocolGroup(open.stream().filter(protocol -> policy.serves(protocol.name())).toList()));
     }
 
@@ -167,7 +167,7 @@ public final class ProtocolFilter extends HttpFilter {
 
     /** Returns the protocol that answers unclaimed requests. */
     private static Protocol last(List<Protocol> protocols) {
-        return protocols.get(protocols.size() - 1);
+        return protocols.getLast();
     }
 
     private static List<Protocol> select(Collection<Protocol> protocols, Set<ProtocolName> names) {

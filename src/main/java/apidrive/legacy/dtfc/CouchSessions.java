@@ -53,7 +53,7 @@ final class CouchSessions {
      * or CouchDB does not answer.
      */
     Optional<String> user(HttpServletRequest request, String address) {
-        return sessionUrl.flatMap(any -> AuthHeaders.cookie(request, COOKIE)).filter(VALUE.asMatchPredicate())
+        return sessionUrl.flatMap(_ -> AuthHeaders.cookie(request, COOKIE)).filter(VALUE.asMatchPredicate())
                 .flatMap(value -> user(value, address)).map(PREFIX::concat);
     }
 
@@ -65,7 +65,7 @@ final class CouchSessions {
         }
         try {
             lookupLimit.enter(address);
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             return Optional.empty();
         }
         try {

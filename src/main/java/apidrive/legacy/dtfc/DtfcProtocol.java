@@ -135,7 +135,7 @@ public final class DtfcProtocol implements Protocol {
                     : DtfcErrors.notFound();
             case GET -> read(target, request, hash -> target.isNoPeerLoad() ? Optional.empty()
                     : peerFetch.load(hash, request));
-            case HEAD -> read(target, request, hash -> Optional.empty());
+            case HEAD -> read(target, request, _ -> Optional.empty());
             case DELETE -> delete(target, request);
         };
     }
@@ -164,7 +164,7 @@ public final class DtfcProtocol implements Protocol {
 
     private Answer delete(DtfcPath target, HttpServletRequest request) {
         boolean isValidOption = target.option().isEmpty() || target.has(ALL_PEERS);
-        return target.sha512().filter(hash -> isValidOption).flatMap(hash -> uploads.delete(hash, request))
+        return target.sha512().filter(_ -> isValidOption).flatMap(hash -> uploads.delete(hash, request))
                 .map(AttachmentStub::deleted).orElseGet(DtfcErrors::notFound);
     }
 }

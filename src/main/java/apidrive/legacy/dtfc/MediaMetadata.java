@@ -53,7 +53,7 @@ final class MediaMetadata {
         try {
             byte[] lines = parsers.run(MediaProbe.class, fileName, object.source());
             return Optional.of(metadata(new String(lines, 0, Math.min(lines.length, MediaProbe.MAX_BYTES), UTF_8)));
-        } catch (UnreadableFile e) {
+        } catch (UnreadableFile _) {
             return Optional.empty();
         }
     }
@@ -63,7 +63,7 @@ final class MediaMetadata {
         Map<String, List<String>> metadata = new TreeMap<>();
         lines.substring(0, lines.lastIndexOf('\n') + 1).lines().map(line -> line.split("\t", 2))
                 .filter(line -> line.length == 2)
-                .forEach(line -> metadata.computeIfAbsent(line[0], name -> new ArrayList<>()).add(line[1]));
+                .forEach(line -> metadata.computeIfAbsent(line[0], _ -> new ArrayList<>()).add(line[1]));
         Map<String, Object> all = new LinkedHashMap<>();
         metadata.forEach((name, values) -> all.put(name, values.size() == 1 ? values.get(0) : values));
         return all;

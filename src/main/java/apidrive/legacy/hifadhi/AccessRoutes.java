@@ -107,7 +107,7 @@ record AccessRoutes(LocalFiles files, HifadhiSpace space, Shard shard) {
     }
 
     private static String address(String ip) {
-        return ClientAddresses.canonical(ip).filter(address -> !ip.contains("/"))
+        return ClientAddresses.canonical(ip).filter(_ -> !ip.contains("/"))
                 .orElseThrow(() -> MALFORMED.because("Value ipv4 is not an IP address"));
     }
 

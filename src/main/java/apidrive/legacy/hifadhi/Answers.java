@@ -77,25 +77,26 @@ final class Answers {
 
     private static <E extends Exception> void write(Object value, Output<E> out) throws E {
         String separator = "";
-        if (value instanceof Document document) {
-            out.add("{");
-            for (Map.Entry<String, Object> member : document.members().entrySet()) {
-                out.add(separator + scalar(member.getKey()) + ": ");
-                write(member.getValue(), out);
-                separator = ", ";
+        switch (value) {
+            case Document document -> {
+                out.add("{");
+                for (Map.Entry<String, Object> member : document.members().entrySet()) {
+                    out.add(separator + scalar(member.getKey()) + ": ");
+                    write(member.getValue(), out);
+                    separator = ", ";
+                }
+                out.add("}");
             }
-            out.add("}");
-        } else if (value instanceof List<?> list) {
-            write(list.stream(), out);
-        } else if (value instanceof Stream<?> stream) {
-            out.add("[");
-            for (Iterator<?> elements = stream.iterator(); elements.hasNext(); separator = ", ") {
-                out.add(separator);
-                write(elements.next(), out);
+            case List<?> list -> write(list.stream(), out);
+            case Stream<?> stream -> {
+                out.add("[");
+                for (Iterator<?> elements = stream.iterator(); elements.hasNext(); separator = ", ") {
+                    out.add(separator);
+                    write(elements.next(), out);
+                }
+                out.add("]");
             }
-            out.add("]");
-        } else {
-            out.add(scalar(value));
+            case null, default -> out.add(scalar(value));
         }
     }
 

@@ -127,7 +127,8 @@ final class FileCache {
         Iterator<HifadhiSpace.FileInfo> victims = space.list(FOLDER, "").limit(MAX_COPIES + 1)
                 .filter(copy -> !spared.contains(copy.name()))
                 .sorted(Comparator.comparing(HifadhiSpace.FileInfo::storedAt))
-                .sorted(Comparator.comparing(copy -> counts.getOrDefault(copy.name(), 1L) * (1.0 + priority(copy))))
+                .sorted(Comparator.comparingDouble(
+                        copy -> counts.getOrDefault(copy.name(), 1L) * (1.0 + priority(copy))))
                 .iterator();
         while ((excessBytes > 0 || excessCopies > 0) && victims.hasNext()) {
             HifadhiSpace.FileInfo victim = victims.next();

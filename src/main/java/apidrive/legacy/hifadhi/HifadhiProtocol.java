@@ -86,7 +86,7 @@ public final class HifadhiProtocol implements Protocol {
         // An original instance puts a client's file name into a URL that it calls with the key. A name with "%2F.."
         // could thus reach another route.
         boolean hasEncodedSlash = UpperCase.of(http.getRequestURI()).contains("%2F");
-        List<Route> candidates = find(path).filter(found -> !hasEncodedSlash)
+        List<Route> candidates = find(path).filter(_ -> !hasEncodedSlash)
                 .orElseThrow(() -> new HifadhiError(404, "Not Found"));
         String method = http.getMethod().equals("HEAD") ? "GET" : http.getMethod();
         for (Route route : candidates) {

@@ -133,8 +133,8 @@ final class HifadhiRequest {
     /** Reads a whole number; a negative one counts as 0. */
     static long number(String name, String text) {
         try {
-            return Math.max(0, Math.min(MAX_NUMBER, Long.parseLong(text.strip())));
-        } catch (NumberFormatException e) {
+            return Math.clamp(Long.parseLong(text.strip()), 0, MAX_NUMBER);
+        } catch (NumberFormatException _) {
             throw MALFORMED.because("Value " + name + " is not a whole number");
         }
     }

@@ -23,7 +23,7 @@ final class HotFiles {
     }
 
     void countRead(QueryString file) {
-        AtomicInteger count = reads.get(file, key -> new AtomicInteger());
+        AtomicInteger count = reads.get(file, _ -> new AtomicInteger());
         if (count.incrementAndGet() == READS_PER_MINUTE && !tryBroadcast(file)) {
             count.set(0);
         }

@@ -3,7 +3,7 @@ package apidrive.legacy.hifadhi;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
-import java.net.URL;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +92,7 @@ final class Registration {
         try {
             return client.send(address,
                     Message.json("register", Map.of("X-Forwarded-For", ownAddress(address)), statistics.of(instance)));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }
@@ -118,7 +118,7 @@ final class Registration {
         Document list;
         try {
             list = Format.parseJson(text);
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             return false;
         }
         List<String> local = files.instances();
@@ -140,7 +140,7 @@ final class Registration {
         if (config.url().isPresent()) {
             return config.url().get().toString().replaceFirst("^http://", "");
         }
-        String host = new URL(ShardClient.url(gossipAddress)).getHost();
+        String host = URI.create(ShardClient.url(gossipAddress)).toURL().getHost();
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(new InetSocketAddress(host, HTTP_PORT));  // sends nothing, but selects a network interface
             String ip = socket.getLocalAddress().getHostAddress();

@@ -47,7 +47,7 @@ record RemoteFiles(ShardClient client, FileCache cache, ObjectResponder responde
             if (copy.isEmpty()) {
                 return passOn(owner, file, request);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             copy = cache.open(file)
                     .filter(open -> FileCache.isPublic(open.version().metadata()) && request.mayReadPublic());
         }
@@ -61,7 +61,7 @@ record RemoteFiles(ShardClient client, FileCache cache, ObjectResponder responde
         try (OwnerDownload download = download(owner, file, Entitlement.INTERNAL)) {
             return freshCopy(file, download, request).orElseThrow(() ->
                     new HifadhiError(409, "The cache has no room for the file, or is copying it now"));
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw HifadhiError.unreachable(file);
         }
     }

@@ -111,7 +111,7 @@ final class ShardClient implements AutoCloseable {
     Optional<Reply> send(String address, Message message) {
         try {
             return Optional.of(open(address, message).readAndClose());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

@@ -100,7 +100,7 @@ record ShardRoutes(Shard shard, Registration registration, HifadhiInstances inst
                         ShardClient.MEDIUM);
         // Register with each instance first: its list may be stale and not include this instance yet.
         return Answers.json(shard.callAll(other ->
-                registration.announce(name, other.address()).flatMap(reply -> shard.send(other, alert))));
+                registration.announce(name, other.address()).flatMap(_ -> shard.send(other, alert))));
     }
 
     private Instance requireOther(String name) {

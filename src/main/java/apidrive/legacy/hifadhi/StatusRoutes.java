@@ -33,7 +33,7 @@ record StatusRoutes(HifadhiSpace space, Registration registration, InstanceStati
         return List.of(new Route("GET", "health", Route.Guard.PUBLIC, this::health),
                 Route.withKey("GET", "information", this::information),
                 Route.withKey("GET", "logs", request -> Answers.ok(log.last(count(request, RequestLog.MAX_LINES)))),
-                Route.withKey("DELETE", "logs", request -> {
+                Route.withKey("DELETE", "logs", _ -> {
                     log.clear();
                     return Answers.ok("Flushed log file");
                 }));

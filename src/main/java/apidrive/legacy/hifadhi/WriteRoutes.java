@@ -77,7 +77,7 @@ record WriteRoutes(LocalFiles files, FileCache cache, Shard shard, Supplier<Capa
             }
             return shard.isAlone() ? Answers.ok(file) : Answers.json(deleteCopies(file));
         }
-        Instance owner = shard.find(file.instance()).filter(found -> !request.isRelayed())
+        Instance owner = shard.find(file.instance()).filter(_ -> !request.isRelayed())
                 .orElseThrow(() -> HifadhiError.unknownInstance(file));
         cache.delete(file);
         Message delete = Message.form("delete", "query_string=" + file.encoded(), ShardClient.MEDIUM);

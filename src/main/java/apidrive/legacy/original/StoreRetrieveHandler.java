@@ -73,7 +73,7 @@ public final class StoreRetrieveHandler implements Handler {
     }
 
     private static Answer retrieved(StoredChunk stored, String mediaType) {
-        return stored.offHeap().filter(direct -> mediaType.equals(Format.BSON_TYPE))
+        return stored.offHeap().filter(_ -> mediaType.equals(Format.BSON_TYPE))
                 .map(direct -> Answer.of(HttpServletResponse.SC_OK).body(mediaType + Answer.CHARSET, direct.bson()))
                 .orElseGet(() -> Answer.of(ChunkDocuments.retrieved(stored.chunk().data()), mediaType));
     }

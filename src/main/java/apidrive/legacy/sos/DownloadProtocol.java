@@ -23,7 +23,7 @@ public final class DownloadProtocol extends SosProtocol {
 
     @Override
     Optional<Answer> route(HttpServletRequest request, String path) {
-        return below(ROOT, path).filter(file -> isRead(request)).map(file -> fetch(id(file), request));
+        return below(ROOT, path).filter(_ -> isRead(request)).map(file -> fetch(id(file), request));
     }
 
     private Answer fetch(String id, HttpServletRequest request) {

@@ -64,7 +64,7 @@ public final class TreeFindings {
             if (present.isEmpty()) {
                 Optional<Boolean> exists = locations.unreachable().isEmpty() ? exists(id) : Optional.empty();
                 unknown += exists.isEmpty() ? 1 : 0;
-                exists.filter(found -> !found).ifPresent(gone -> findings.add(finding(Finding.Kind.CHUNK_MISSING, id,
+                exists.filter(found -> !found).ifPresent(_ -> findings.add(finding(Finding.Kind.CHUNK_MISSING, id,
                         position + " is missing on all servers", null)));
             } else if (broken.contains(id)) {
                 findings.add(finding(Finding.Kind.TREE_BROKEN, id, position + " is not part of a tree", null));
@@ -86,7 +86,7 @@ public final class TreeFindings {
     private Optional<Boolean> exists(ChunkId id) {
         try {
             return Optional.of(chunks.info(id).isPresent());
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             return Optional.empty();
         }
     }

@@ -72,7 +72,7 @@ final class TreeScan {
         last = pinned.root();
         try {
             OpenObject object = reader.openTree(pinned.root());
-            long count = (object.object().size() + SHAPE.leafBytes() - 1) / SHAPE.leafBytes();
+            long count = Math.ceilDiv(object.object().size(), SHAPE.leafBytes());
             long next = add(pinned, object, first, count);
             return next == count ? end : new TreeCursor(next, Optional.of(pinned.root()), cursor.after());
         } catch (ProblemException e) {
@@ -106,7 +106,7 @@ final class TreeScan {
 
     private void add(PinnedObjects.PinnedObject pinned, ChunkId chunk, String position) {
         checked++;
-        byObject.computeIfAbsent(pinned, key -> new LinkedHashMap<>()).putIfAbsent(chunk, position);
+        byObject.computeIfAbsent(pinned, _ -> new LinkedHashMap<>()).putIfAbsent(chunk, position);
     }
 
     private void fail(ProblemException failure) {

@@ -69,7 +69,7 @@ public final class AccessCheckJob implements Job {
     public Watch watch(Admission request, Runnable check) {
         Watch watch = new Watch(request, check);
         running.add(watch);
-        if (request != Admission.NONE) {
+        if (!request.equals(Admission.NONE)) {
             outermost.putIfAbsent(request, watch);
         }
         return watch;

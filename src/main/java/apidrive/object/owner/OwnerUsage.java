@@ -96,7 +96,7 @@ public final class OwnerUsage {
 
     /** Whether no account or group has this id. */
     public boolean isDeleted(UUID account) {
-        return database.first(ACCOUNT, row -> true, account).isEmpty();
+        return database.first(ACCOUNT, _ -> true, account).isEmpty();
     }
 
     private Map<String, Stored> stored(String sql) {

@@ -31,12 +31,12 @@ public record StrangersShare(Optional<Integer> percent, BooleanSupplier isClaime
 
     /** Returns the bytes for all strangers together; empty if only the slots limit them. */
     public Optional<Long> ofAll() {
-        return percent.filter(any -> isClaimed.getAsBoolean())
+        return percent.filter(_ -> isClaimed.getAsBoolean())
                 .map(part -> (long) (capacity.getAsLong() * (double) part / 100));
     }
 
     /** Returns the bytes for one address; empty if it has no limit. */
     public Optional<Long> ofOneAddress() {
-        return percent.map(any -> ofAll().orElseGet(capacity::getAsLong) / ADDRESSES);
+        return percent.map(_ -> ofAll().orElseGet(capacity::getAsLong) / ADDRESSES);
     }
 }

@@ -13,7 +13,7 @@ import apidrive.common.wire.Digest;
 record ChunkTree(ChunkSource chunks, TreeNode root, TreeWalk.Nodes nodes, int readAhead, Executor executor) {
     /** Starts reading the range [{@code from}, {@code to}). {@code onLeaf} gets each leaf before the reader does. */
     RangeReader openRange(long from, long to, Consumer<byte[]> onLeaf) {
-        ReadAhead leaves = new ReadAhead(chunks, leaves(from, to, node -> { }), readAhead, executor);
+        ReadAhead leaves = new ReadAhead(chunks, leaves(from, to, _ -> { }), readAhead, executor);
         return new RangeReader(leaves::await, leaves::close, () -> {
             ReadAhead.Fetched next = leaves.next();
             if (next == null) {

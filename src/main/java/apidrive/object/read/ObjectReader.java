@@ -92,12 +92,12 @@ public final class ObjectReader {
 
     /** Opens an object like {@link #open(ChunkId)}, but neither hashes it nor looks for its label. */
     public OpenObject openTree(ChunkId id) {
-        return open(id, chunk -> ObjectDigests.NONE, digests -> Label.NONE);
+        return open(id, _ -> ObjectDigests.NONE, _ -> Label.NONE);
     }
 
     /** Opens a public object that the directory describes. Throws OBJECT_NOT_FOUND or any chunk read error. */
     public OpenObject open(StoredObject object) {
-        return open(object, chunk -> object.digests());
+        return open(object, _ -> object.digests());
     }
 
     /**
@@ -123,7 +123,7 @@ public final class ObjectReader {
     public Optional<StoredObject> find(ChunkId root) {
         try {
             return lookup.find(root);
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             return Optional.empty();
         }
     }
@@ -132,7 +132,7 @@ public final class ObjectReader {
     public StoredBytes openUnfinished(byte[] state) {
         UnfinishedTree unfinished = new UnfinishedTree(state, nodes);
         ChunkTree tree = new ChunkTree(chunks, unfinished.root(), unfinished, readAhead, executor);
-        return new StoredBytes(unfinished.root().bytes(), (from, to) -> tree.openRange(from, to, leaf -> { }));
+        return new StoredBytes(unfinished.root().bytes(), (from, to) -> tree.openRange(from, to, _ -> { }));
     }
 
     /** Starts reading the range [{@code from}, {@code to}) of the joined parts. The caller must close the result. */
@@ -152,7 +152,7 @@ public final class ObjectReader {
     }
 
     private OpenObject open(StoredObject object, Function<Chunk, ObjectDigests> ofOnlyChunk) {
-        OpenObject open = open(object.id(), ofOnlyChunk, digests -> object.label());
+        OpenObject open = open(object.id(), ofOnlyChunk, _ -> object.label());
         if (!open.object().equals(object.withUploader(""))) {
             throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
         }

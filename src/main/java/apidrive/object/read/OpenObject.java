@@ -22,7 +22,7 @@ public final class OpenObject {
     private final Runnable listener;
 
     OpenObject(StoredObject object, ChunkTree tree) {
-        this(object, (from, to) -> tree.openRange(from, to, leaf -> { }), Optional.of(tree));
+        this(object, (from, to) -> tree.openRange(from, to, _ -> { }), Optional.of(tree));
     }
 
     OpenObject(StoredObject object, StoredBytes.Ranges ranges, Optional<ChunkTree> tree) {
@@ -95,7 +95,7 @@ public final class OpenObject {
 
     /** Returns the leaves with the bytes from {@code from}, inclusive, to {@code to}, exclusive, in order. */
     public Iterator<TreeWalk.Leaf> leaves(long from, long to) {
-        return tree().leaves(from, to, node -> { });
+        return tree().leaves(from, to, _ -> { });
     }
 
     /**

@@ -50,7 +50,7 @@ public final class ReadAhead implements AutoCloseable {
         this.reader = new RetryingReader(chunks, () -> !isClosed);
         this.leaves = leaves;
         this.executor = executor;
-        this.maxGroupSize = Math.max(1, Math.min(ChunkStore.MAX_GET, max / GROUPS));
+        this.maxGroupSize = Math.clamp(max / GROUPS, 1, ChunkStore.MAX_GET);
     }
 
     /** Waits until the next leaf is in memory; does nothing after the last one. Throws like {@link #next}. */

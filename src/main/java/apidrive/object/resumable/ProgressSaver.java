@@ -48,7 +48,7 @@ final class ProgressSaver {
             if (idle.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
                 saveAndRelease();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -148,7 +148,7 @@ final class UploadTable {
 
     /** Throws UPLOAD_LOCKED if another request has claimed the upload, or it was deleted. */
     void requireCurrent(Claim claim) {
-        require(database.rows(IS_CLAIMED, row -> true, claim.id().bytes(), claim.writer()).size());
+        require(database.rows(IS_CLAIMED, _ -> true, claim.id().bytes(), claim.writer()).size());
     }
 
     /** Saves the bytes so far, unless {@code check} then throws. Throws like {@link #create}, and UPLOAD_LOCKED. */

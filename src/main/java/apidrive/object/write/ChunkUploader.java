@@ -95,9 +95,9 @@ public final class ChunkUploader implements ChunkSink {
         for (PendingChunk pending = inFlight.poll(); pending != null; pending = inFlight.poll()) {
             try {
                 pending.stored().get(STORE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            } catch (ExecutionException | TimeoutException e) {
+            } catch (ExecutionException | TimeoutException _) {
                 continue;
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 return;
             }
@@ -156,7 +156,7 @@ public final class ChunkUploader implements ChunkSink {
 
     private static void pause() {
         try {
-            TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis());
+            Thread.sleep(PAUSE);
         } catch (InterruptedException e) {
             throw stopping(e);
         }

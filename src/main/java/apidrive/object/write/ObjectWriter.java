@@ -65,7 +65,7 @@ public final class ObjectWriter {
      */
     public UncommittedObject writeEncrypted(InputStream in, ObjectHasher plain, ContentEncoding encoding,
             UploadPreconditions condition, Label label, ChunkTerms terms) throws IOException {
-        return write(encode(in, plain, encoding), leaf -> { }, terms,
+        return write(encode(in, plain, encoding), _ -> { }, terms,
                 chunker -> finishEncrypted(chunker, plain, condition, label));
     }
 

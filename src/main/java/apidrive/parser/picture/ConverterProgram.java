@@ -107,7 +107,7 @@ record ConverterProgram(String path, long maxScratchBytes, Map<String, String> e
     private static void feed(InputStream input, Process process) {
         try (OutputStream out = process.getOutputStream()) {
             input.transferTo(out);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the program has read enough; its exit code tells the outcome
         }
     }

@@ -30,7 +30,7 @@ final class ExifOrientation {
             };
             return orientation.map(ExifFilterUtils::getFilterForOrientation).map(filter -> filter.apply(picture))
                     .orElse(picture);
-        } catch (IOException e) {  // browsers ignore malformed EXIF data, too
+        } catch (IOException _) {  // browsers ignore malformed EXIF data, too
             return picture;
         }
     }

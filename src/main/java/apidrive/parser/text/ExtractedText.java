@@ -20,7 +20,7 @@ public record ExtractedText(String text, boolean isComplete) {
         try {
             text.append(all.substring(Math.min(all.length(), COMPLETE.length())));
             return new ExtractedText(text.toString(), all.startsWith(COMPLETE));
-        } catch (TextBuilder.Full e) {
+        } catch (TextBuilder.Full _) {
             return new ExtractedText(text.toString(), false);
         }
     }

@@ -20,7 +20,6 @@ import java.util.regex.Pattern;
 import apidrive.common.text.LowerCase;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Strings;
-import com.google.common.primitives.Ints;
 
 /**
  * A number format of Excel, such as {@code #,##0.00 "€";[Red]-#,##0.00 "€"} (ECMA-376, part 1, 18.8.31). Separators
@@ -46,7 +45,7 @@ final class FormatCode {
             if (token.equals(";")) {
                 sections.add(new ArrayList<>());
             } else {
-                sections.get(sections.size() - 1).add(token);
+                sections.getLast().add(token);
             }
         });
     }
@@ -54,7 +53,7 @@ final class FormatCode {
     /** Returns a number as Excel shows it; empty for fractions, dates out of range and formats that show nothing. */
     Optional<String> format(BigDecimal number, LocalDateTime dayZero) {
         int index = 0;
-        int last = sections.size() - (sections.get(sections.size() - 1).contains("@") ? 2 : 1);  // @ stands for text
+        int last = sections.size() - (sections.getLast().contains("@") ? 2 : 1);  // @ stands for text
         while (index < last && !applies(index, number)) {
             index++;
         }
@@ -110,7 +109,7 @@ final class FormatCode {
             switch (shape.charAt(i)) {
                 case '0', '#', '?', '.' -> {  // the first one takes all digits for which there is no other
                     int end = before.length() + placeholders - whole.length() + (i >= point ? 1 : 0);
-                    end = Ints.constrainToRange(end, written, all.length());
+                    end = Math.clamp(end, written, all.length());
                     text.append(all, written, end);
                     written = end;
                 }

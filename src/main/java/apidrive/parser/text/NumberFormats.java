@@ -78,7 +78,7 @@ final class NumberFormats {
         BigDecimal rounded = new BigDecimal(number, PRECISION).stripTrailingZeros();
         Optional<Style> found = style < styles.size() ? Optional.of(styles.get(style)) : Optional.empty();
         Optional<String> formatted =
-                found.filter(any -> isFormatted).flatMap(one -> one.code().format(rounded, dayZero.atStartOfDay()));
+                found.filter(_ -> isFormatted).flatMap(one -> one.code().format(rounded, dayZero.atStartOfDay()));
         return formatted.orElseGet(() -> switch (found.map(Style::kind).orElse(Kind.NUMBER)) {
             case NUMBER -> rounded.toPlainString();
             case PERCENTAGE -> rounded.movePointRight(2).toPlainString() + "%";

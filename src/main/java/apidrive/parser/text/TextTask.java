@@ -47,7 +47,7 @@ public final class TextTask implements ParserTask {
                     yield file.size() <= MAX_PLAIN_BYTES;
                 }
             };
-        } catch (TextBuilder.Full e) {
+        } catch (TextBuilder.Full _) {
             return false;
         }
     }

@@ -83,7 +83,7 @@ final class XmlElement {
     }
 
     void readChildren(Visitor children) throws XMLStreamException {
-        readContent(children, text -> { });
+        readContent(children, _ -> { });
     }
 
     /** Visits the elements with this name at any depth. */
@@ -99,12 +99,12 @@ final class XmlElement {
 
     /** Passes on the element's own text, in pieces. */
     void readText(Consumer<String> text) throws XMLStreamException {
-        readContent(child -> { }, text);
+        readContent(_ -> { }, text);
     }
 
     private void skipUnlessRead() throws XMLStreamException {
         if (!isRead) {
-            readChildren(child -> { });
+            readChildren(_ -> { });
         }
     }
 }

@@ -90,7 +90,7 @@ record BoxStore(ProviderApi api, Cache<UUID, String> folderIds) implements Accou
         if (isError(reply, FULL)) {  // the pieces of a full account must still be read and deleted
             List<String> ids = new ArrayList<>();
             PieceNames.readPages(cursor -> page(cursor, item -> Optional.of(item.id("id"))
-                    .filter(id -> item.has("name", key.toString()))), ids::addAll);
+                    .filter(_ -> item.has("name", key.toString()))), ids::addAll);
             return ids.stream().findFirst();
         }
         Optional<String> id = conflict(reply);
@@ -132,7 +132,7 @@ record BoxStore(ProviderApi api, Cache<UUID, String> folderIds) implements Accou
     }
 
     private String folderId() {
-        return folderIds.get(api.store(), store -> {
+        return folderIds.get(api.store(), _ -> {
             CloudReply reply = api.send(api.request("POST", "/folders").withJson(item(api.folder(), ROOT_FOLDER)));
             return conflict(reply).orElseGet(() -> Json.ofSuccess(reply).id("id"));
         });

@@ -26,10 +26,10 @@ public record CloudRequest(String method, URI url, Map<String, String> headers, 
     /** Reads a URL from an untrusted source; empty unless it is http or https, with a valid host and no user. */
     public static Optional<URI> parseUrl(String text) {
         try {
-            return Optional.of(new URI(text)).filter(url -> text.startsWith("https://") || text.startsWith("http://"))
+            return Optional.of(new URI(text)).filter(_ -> text.startsWith("https://") || text.startsWith("http://"))
                     .filter(url -> Hosts.isCanonical(url) && url.getRawUserInfo() == null)
                     .filter(url -> url.getPort() <= MAX_PORT);
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             return Optional.empty();
         }
     }

@@ -26,7 +26,7 @@ final class Providers {
     private final Map<Provider, OAuthClient> clients = new EnumMap<>(Provider.class);
     private final Semaphore refreshes = new Semaphore(MAX_REFRESHES, true);
     private final LoadingCache<UUID, Object> refreshLocks =
-            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(store -> new Object());
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(_ -> new Object());
     private final Cache<UUID, String> boxFolderIds =
             Caffeine.newBuilder().maximumSize(MAX_FOLDER_IDS).executor(Runnable::run).build();
 

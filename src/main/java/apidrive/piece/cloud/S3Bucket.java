@@ -44,7 +44,7 @@ public final class S3Bucket {
                 objects.accept(page.texts("Key").get(i), Long.parseLong(page.texts("Size").get(i)));
             }
             return new PieceNames.Page(List.of(), S3Client.next(page));
-        }, names -> { });
+        }, _ -> { });
     }
 
     /** Returns the size of an object in bytes; empty if there is none. */
@@ -108,6 +108,6 @@ public final class S3Bucket {
     }
 
     private static String header(CloudReply reply, String name) {
-        return reply.header(name).filter(any -> reply.status() == SC_OK).orElseThrow(() -> S3Client.failure(reply));
+        return reply.header(name).filter(_ -> reply.status() == SC_OK).orElseThrow(() -> S3Client.failure(reply));
     }
 }

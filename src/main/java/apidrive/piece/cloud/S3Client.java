@@ -73,14 +73,14 @@ final class S3Client {
         CloudReply reply = send(request("GET", "?list-type=2&max-keys=" + size + "&prefix="
                 + CloudRequest.encode(prefix)
                 + cursor.map(token -> "&continuation-token=" + CloudRequest.encode(token)).orElse("")), maxBytes);
-        return Xml.parse(reply.body(), "ListBucketResult").filter(any -> reply.status() == SC_OK)
+        return Xml.parse(reply.body(), "ListBucketResult").filter(_ -> reply.status() == SC_OK)
                 .filter(page -> !page.texts("IsTruncated").contains("true") || next(page).isPresent())
                 .orElseThrow(() -> failure(reply));
     }
 
     /** Returns the cursor that follows a page of {@link #list}; empty after the last. */
     static Optional<String> next(Xml page) {
-        return page.text("IsTruncated").filter("true"::equals).flatMap(any -> page.text("NextContinuationToken"));
+        return page.text("IsTruncated").filter("true"::equals).flatMap(_ -> page.text("NextContinuationToken"));
     }
 
     /** Returns the page of the keys with this prefix that follows the key {@code after}. */
@@ -175,11 +175,11 @@ final class S3Client {
     }
 
     private static Xml answer(CloudReply reply, String root) {
-        return Xml.parse(reply.body(), root).filter(any -> reply.status() == SC_OK).orElseThrow(() -> failure(reply));
+        return Xml.parse(reply.body(), root).filter(_ -> reply.status() == SC_OK).orElseThrow(() -> failure(reply));
     }
 
     private static String tag(CloudReply reply) {
-        return reply.header("ETag").filter(any -> reply.status() == SC_OK).orElseThrow(() -> failure(reply));
+        return reply.header("ETag").filter(_ -> reply.status() == SC_OK).orElseThrow(() -> failure(reply));
     }
 
     static boolean isMissing(CloudReply reply) {

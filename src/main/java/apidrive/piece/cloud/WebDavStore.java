@@ -146,7 +146,7 @@ final class WebDavStore implements ByteStore {
     }
 
     private static Xml multistatus(CloudReply reply) {
-        return Xml.parse(reply.body(), "multistatus").filter(any -> reply.status() == SC_MULTI_STATUS)
+        return Xml.parse(reply.body(), "multistatus").filter(_ -> reply.status() == SC_MULTI_STATUS)
                 .orElseThrow(reply::unexpected);
     }
 

@@ -54,7 +54,7 @@ record Xml(Map<String, List<String>> textsByName) {
             return Optional.of(new Xml(collector.texts));
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException("Java's XML library lacks a feature", e);
-        } catch (SAXException | IOException | MalformedXml e) {
+        } catch (SAXException | IOException | MalformedXml _) {
             return Optional.empty();
         }
     }
@@ -111,7 +111,7 @@ record Xml(Map<String, List<String>> textsByName) {
         public void endElement(String namespace, String name, String qualified) {
             String value = text.toString().strip();
             if (!value.isEmpty()) {
-                texts.computeIfAbsent(withoutPrefix(qualified), any -> new ArrayList<>()).add(value);
+                texts.computeIfAbsent(withoutPrefix(qualified), _ -> new ArrayList<>()).add(value);
             }
             text.setLength(0);
         }

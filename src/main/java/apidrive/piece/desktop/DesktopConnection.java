@@ -130,7 +130,7 @@ final class DesktopConnection {
     static void abort(Socket tcp) {
         try (tcp) {
             tcp.setSoLinger(true, 0);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the socket is closed already
         }
     }

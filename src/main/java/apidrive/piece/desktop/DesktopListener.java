@@ -85,7 +85,7 @@ public final class DesktopListener implements AutoCloseable {
         members.disconnectAll();
         try {
             threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -108,7 +108,7 @@ public final class DesktopListener implements AutoCloseable {
         handshakes.add(tcp, task);
         try {
             threads.execute(task);
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
             DesktopConnection.abort(tcp);  // the listener is closing
         }
     }
@@ -118,7 +118,7 @@ public final class DesktopListener implements AutoCloseable {
             authenticate(tcp, tls).ifPresent(handshake -> members.serve(new DesktopConnection(handshake, timeouts)));
         } catch (IOException | RuntimeException e) {
             LOG.debug("the handshake of a member failed cause={}", e.toString());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             handshakes.noteFailure(tcp.getInetAddress());  // a known member too can connect again and again

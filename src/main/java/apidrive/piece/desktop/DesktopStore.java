@@ -72,7 +72,7 @@ final class DesktopStore implements ByteStore {
                 return true;
             }
             pages.accept(ids.stream().filter(KEY.asMatchPredicate()).map(UUID::fromString).toList());
-            last = ids.get(ids.size() - 1);
+            last = ids.getLast();
         }
         throw STORE_UNAVAILABLE.because("the desktop member lists too many pieces");
     }

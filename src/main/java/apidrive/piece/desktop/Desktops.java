@@ -83,7 +83,7 @@ public final class Desktops {
         for (DesktopConnection connection : connections.values()) {
             connection.closeIfLate();
             current.filter(connection::claimAddresses)
-                    .ifPresent(changed -> executor.execute(connection::sendAddresses));
+                    .ifPresent(_ -> executor.execute(connection::sendAddresses));
             if (connection.claimPing()) {
                 executor.execute(() -> pingUnlessRemoved(connection));
             }
@@ -132,7 +132,7 @@ public final class Desktops {
         }
         try {
             return stores.apply(connection.store()).isEmpty();
-        } catch (SqlFailure | ProblemException e) {
+        } catch (SqlFailure | ProblemException _) {
             return false;
         } finally {
             lookupLock.unlock();

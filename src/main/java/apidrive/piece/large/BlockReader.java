@@ -29,7 +29,7 @@ final class BlockReader implements AutoCloseable {
         this.store = store;
         this.piece = piece;
         this.position = from / BlockHash.BYTES * BlockHash.BYTES;
-        this.end = Math.min(piece.size(), (to + BlockHash.BYTES - 1) / BlockHash.BYTES * BlockHash.BYTES);
+        this.end = Math.min(piece.size(), Math.ceilDiv(to, BlockHash.BYTES) * BlockHash.BYTES);
     }
 
     /** Where the next block begins in the piece. */

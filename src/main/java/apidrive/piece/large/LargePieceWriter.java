@@ -126,7 +126,7 @@ final class LargePieceWriter implements AutoCloseable {
         while (true) {
             try {
                 return request.get(DELAY_SECONDS, TimeUnit.SECONDS);
-            } catch (TimeoutException e) {
+            } catch (TimeoutException _) {
                 onDelay.run();
             } catch (ExecutionException e) {
                 throw Futures.cause(e);

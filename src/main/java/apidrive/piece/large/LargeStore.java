@@ -30,7 +30,7 @@ public interface LargeStore {
 
         /** The highest key that this page covers: for the last page, the highest of all. */
         public UUID end() {
-            return hasMore ? keys.get(keys.size() - 1) : new UUID(-1, -1);
+            return hasMore ? keys.getLast() : new UUID(-1, -1);
         }
     }
 

@@ -78,7 +78,7 @@ public final class ObjectStoreScrub implements Job {
         UUID last = page.end();
         large.deletions().scheduleUnknown(store.id(), page.keys(), now.plus(PieceDeletions.UNKNOWN_KEY_RETENTION));
         large.pieces().compareListing(store.id(), after, last, page.keys());
-        listedUpTo = Optional.of(last).filter(any -> page.hasMore());
+        listedUpTo = Optional.of(last).filter(_ -> page.hasMore());
         return true;
     }
 

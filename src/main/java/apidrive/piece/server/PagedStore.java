@@ -17,7 +17,7 @@ abstract class PagedStore implements ByteStore {
         List<UUID> page = keysAfter(Optional.empty());
         while (!page.isEmpty()) {
             pages.accept(page);
-            page = keysAfter(Optional.of(page.get(page.size() - 1)));
+            page = keysAfter(Optional.of(page.getLast()));
         }
         return true;
     }

@@ -85,7 +85,7 @@ final class RemoteStore extends PagedStore {
     }
 
     private byte[] call(String path, Duration timeout, int maxBytes, ByteBuffer... arguments) {
-        URI url = cluster.url(node).filter(known -> cluster.isClosed())
+        URI url = cluster.url(node).filter(_ -> cluster.isClosed())
                 .orElseThrow(() -> STORE_UNAVAILABLE.because("server " + node + " is not in this closed network"));
         if (cluster.unreachable().contains(node)) {
             throw STORE_UNAVAILABLE.because(url + " does not answer");

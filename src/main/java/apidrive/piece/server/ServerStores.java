@@ -48,7 +48,7 @@ public final class ServerStores implements StoreConnector {
         while (!page.isEmpty()) {
             page.stream().filter(member -> !member.id().equals(membership.id()))
                     .forEach(member -> servers.add(info(member.id(), member.profile())));
-            page = members.page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
+            page = members.page(page.getLast().id(), MemberTable.MAX_PAGE);
         }
         return servers;
     }

@@ -198,7 +198,7 @@ public final class ConnectionPools implements AutoCloseable {
         for (String name : names) {
             try {
                 return Optional.ofNullable((String) pool.getClass().getMethod("get" + name).invoke(pool));
-            } catch (ReflectiveOperationException | ClassCastException e) {
+            } catch (ReflectiveOperationException | ClassCastException _) {
                 continue;
             }
         }

@@ -59,7 +59,7 @@ public final class DirectoryAddressRoute {
             Document answer = new Document();
             known.position().ifPresent(position ->
                     answer.with("Directory", position.directory().toString()).with("Epoch", position.epoch()));
-            masterKey.filter(key -> isUp.getAsBoolean()).ifPresent(key -> {
+            masterKey.filter(_ -> isUp.getAsBoolean()).ifPresent(key -> {
                 Optional<String> proof = Format.BSON.readDocument(body).text("Proof");
                 if (proof.filter(text -> key.proves(text, PROOF + sender)).isPresent()) {
                     address.get().ifPresent(found -> answer.with("Address", key.encrypt(found.text())));

@@ -241,7 +241,7 @@ public final class DirectoryLocation implements AutoCloseable {
 
     /** Returns the embedded directory if it is the one in use. */
     public Optional<EmbeddedDirectory> embedded() {
-        return embedded.filter(server -> isKnown() && kind().orElseThrow() == Kind.EMBEDDED);
+        return embedded.filter(_ -> isKnown() && kind().orElseThrow() == Kind.EMBEDDED);
     }
 
     /** Renames this machine's folder of a group, or one that it has kept from before the directory moved away. */
@@ -287,7 +287,7 @@ public final class DirectoryLocation implements AutoCloseable {
         }
         Database database = new Database(own.runner());
         try {
-            return Schema.DIRECTORY.existsIn(database) && database.first(IDENTITY, row -> true).isPresent();
+            return Schema.DIRECTORY.existsIn(database) && database.first(IDENTITY, _ -> true).isPresent();
         } catch (SqlFailure failure) {
             if (failure.isOutage()) {
                 throw failure;

@@ -29,9 +29,9 @@ public final class EmptyDrive {
         Database own = new Database(node.runner());
         DirectoryLocation directory = node.directory();
         if (!directory.isKnown() || !directory.isHere()) {
-            return own.first(KNOWS_DRIVE, row -> true).isEmpty();
+            return own.first(KNOWS_DRIVE, _ -> true).isEmpty();
         }
-        if (own.first(HAS_PEERS, row -> true).isPresent() || hasData(directory.database())) {
+        if (own.first(HAS_PEERS, _ -> true).isPresent() || hasData(directory.database())) {
             return false;
         }
         own.update(FORGET);

@@ -178,7 +178,7 @@ public final class NodeDatabase implements AutoCloseable {
     private static Optional<DataSource> lookUp(String name) {
         try {
             return Optional.of((DataSource) new InitialContext().lookup(name));
-        } catch (NamingException e) {
+        } catch (NamingException _) {
             return Optional.empty();
         }
     }

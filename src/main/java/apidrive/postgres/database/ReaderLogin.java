@@ -84,7 +84,7 @@ public record ReaderLogin(String address, List<String> parameters, String role, 
                         : given)
                 .filter(given -> given.matches("(sslmode|sslrootcert|channel_binding)=.*|ssl=true"))
                 .collect(Collectors.joining("&"));
-        return "postgresql://" + role + password.filter(known -> showsPassword).map(":"::concat).orElse("") + "@"
+        return "postgresql://" + role + password.filter(_ -> showsPassword).map(":"::concat).orElse("") + "@"
                 + address + (query.isEmpty() ? "" : "?" + query);
     }
 

@@ -65,7 +65,7 @@ public final class WipedDiskFilter extends HttpFilter {
         this.isDirectoryHere = isDirectoryHere;
         this.signer = signer;
         this.metrics = metrics;
-        this.isCalled = database.first(IS_CALLED, row -> true).isPresent();
+        this.isCalled = database.first(IS_CALLED, _ -> true).isPresent();
         this.isClaimed = !signer.isClosed();  // in an open network, every node has a drive of its own
     }
 
@@ -89,7 +89,7 @@ public final class WipedDiskFilter extends HttpFilter {
 
     private Optional<NodeId> otherReceiver(HttpServletRequest request) {
         return signer.otherReceiver(request::getHeader)
-                .filter(receiver -> RouteTable.of(request).has(Route.Flag.PEER));
+                .filter(_ -> RouteTable.of(request).has(Route.Flag.PEER));
     }
 
     /** Forged calls must not occupy the container's threads while they wait for a database. A peer calls again. */
@@ -104,7 +104,7 @@ public final class WipedDiskFilter extends HttpFilter {
     }
 
     private void notice(NodeId receiver) {
-        if (database.first(HAS_SERVED_CHUNKS, row -> true).isPresent()) {
+        if (database.first(HAS_SERVED_CHUNKS, _ -> true).isPresent()) {
             isClaimed = true;
         } else if (isDirectoryHere.getAsBoolean() && directory.isUp() && !isClaimed()) {
             isCalled = true;
@@ -118,7 +118,7 @@ public final class WipedDiskFilter extends HttpFilter {
         try {
             Database names = directory.database();
             if (!isClaimed && directory.isUp() && (EmptyDrive.hasData(names)
-                    || names.first(OTHER_NODE, row -> true, signer.id().uuid()).isPresent())) {
+                    || names.first(OTHER_NODE, _ -> true, signer.id().uuid()).isPresent())) {
                 database.update(SET_CALLED, (Object) null);
                 isClaimed = true;
             }

@@ -110,7 +110,7 @@ public final class DirectoryCopy implements AutoCloseable {
             if (Passwords.isRefused(server.superuser(password))) {  // an earlier promotion was interrupted
                 password = Passwords.pending(folder).of(Passwords.SUPERUSER);
             }
-            return superuser().first("SELECT WHERE " + ReplicatedServer.HAS_REPLAYED_ALL, row -> true).isPresent();
+            return superuser().first("SELECT WHERE " + ReplicatedServer.HAS_REPLAYED_ALL, _ -> true).isPresent();
         } catch (SQLException | SqlFailure stillStarting) {
             return false;
         }

@@ -50,7 +50,7 @@ final class DiskReserve {
     /** Returns the bytes that uploads must leave free, in addition to the reserve. */
     long marginBytes() {
         long share = totalBytes() / MARGIN_DIVISOR;
-        return Math.max(MIN_MARGIN_BYTES, Math.min(MAX_MARGIN_BYTES, share));
+        return Math.clamp(share, MIN_MARGIN_BYTES, MAX_MARGIN_BYTES);
     }
 
     /** Returns the free bytes that neither the margin nor the reserve needs. */

@@ -56,7 +56,7 @@ public final class EmbeddedDirectory implements AutoCloseable {
     public Optional<UUID> group() {
         try {
             return Optional.of(UUID.fromString(Files.readString(folder.resolve(GROUP_FILE)).strip()));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

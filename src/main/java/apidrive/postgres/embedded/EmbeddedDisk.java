@@ -85,7 +85,7 @@ final class EmbeddedDisk implements Disk {
 
     @Override
     public long vacuum(String table) {
-        if (!mayGrow() && superuser.first(NEEDS_CHECKPOINT, row -> true).isPresent()) {
+        if (!mayGrow() && superuser.first(NEEDS_CHECKPOINT, _ -> true).isPresent()) {
             limitLog(CHECKPOINT_BYTES);  // for the small rows that no caller records
         }
         return superuser.autocommit(connection -> {

@@ -81,7 +81,7 @@ final class EmbeddedServer implements AutoCloseable {
             process.shutDown();
         } catch (IOException e) {
             LOG.warn("the embedded PostgreSQL has not stopped yet cause={}", e.getMessage());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             isInterrupted = true;
         }
         if (isInterrupted) {
@@ -126,14 +126,14 @@ final class EmbeddedServer implements AutoCloseable {
     private void watch() {
         try {
             while (true) {
-                Thread.sleep(POLL_INTERVAL.toMillis());
+                Thread.sleep(POLL_INTERVAL);
                 adjustReserve();
                 tuning.adjust();
                 if (!process.isRunning() && !watcher.isInterrupted()) {
                     restart();
                 }
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -142,7 +142,7 @@ final class EmbeddedServer implements AutoCloseable {
     private void restart() throws InterruptedException {
         LOG.error("the embedded PostgreSQL has ended; restarting it");
         for (Duration pause = FIRST_PAUSE; ; pause = backOff(pause)) {
-            Thread.sleep(pause.toMillis());
+            Thread.sleep(pause);
             try {
                 reserve.releaseForStart();
                 process.stop();

@@ -52,7 +52,7 @@ public final class FolderLock implements AutoCloseable {
     static boolean isLocked(Path file) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             return !tryLock(channel);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -77,7 +77,7 @@ public final class FolderLock implements AutoCloseable {
     private static boolean tryLock(FileChannel channel) throws IOException {
         try {
             return channel.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             return false;
         }
     }

@@ -98,7 +98,7 @@ final class PostgresPrograms {
                 output.writeBytes(pipe.readNBytes(pipe.available()));
             } while (!hasExited);
             return output.toString(UTF_8);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             process.descendants().forEach(ProcessHandle::destroy);
             process.destroy();
             Thread.currentThread().interrupt();

@@ -194,7 +194,7 @@ public final class ReplicatedServer implements AutoCloseable {
         try {
             return ERROR.matcher(Files.readString(log, StandardCharsets.ISO_8859_1)).results()
                     .map(match -> match.group(1)).reduce((earlier, later) -> later);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

@@ -104,7 +104,7 @@ final class ServerProcess {
             programs().run("pg_ctl", "stop", "--pgdata=" + data, "--silent", "--mode=fast", "--no-wait");
         } catch (InterruptedIOException e) {
             throw e;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return !isRunning();
         }
         return awaitExit(timeout);
@@ -121,7 +121,7 @@ final class ServerProcess {
     private Optional<Long> recorded(int line) {
         try {
             return Optional.of(Long.parseLong(Files.readAllLines(pidFile).get(line).strip()));
-        } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
+        } catch (IOException | NumberFormatException | IndexOutOfBoundsException _) {
             return Optional.empty();  // the file is missing or incomplete
         }
     }
@@ -146,7 +146,7 @@ final class ServerProcess {
         try {
             return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"))
                     .contains(data.toString());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return process.info().commandLine().filter(line -> line.contains(data.toString())).isPresent();
         }
     }

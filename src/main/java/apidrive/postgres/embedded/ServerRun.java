@@ -20,7 +20,7 @@ record ServerRun(Path folder, long pid, long startSeconds, int port) {
                     Long.parseLong(lines.get(ServerProcess.START_LINE).strip()),
                     Integer.parseInt(lines.get(ServerProcess.PORT_LINE).strip()));
             return Passwords.existIn(folder) ? Optional.of(run) : Optional.empty();
-        } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
+        } catch (IOException | NumberFormatException | IndexOutOfBoundsException _) {
             return Optional.empty();  // the file is missing or incomplete
         }
     }

@@ -101,7 +101,7 @@ final class ServerSetup {
                     new ServerSocket(socket.getLocalPort(), 1, local).close();
                 }
                 return socket.getLocalPort();
-            } catch (BindException e) {
+            } catch (BindException _) {
                 continue;
             }
         }

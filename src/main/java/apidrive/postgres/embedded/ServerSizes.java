@@ -4,7 +4,6 @@ import java.lang.management.ManagementFactory;
 import java.util.Map;
 import java.util.TreeMap;
 
-import com.google.common.primitives.Longs;
 import com.sun.management.OperatingSystemMXBean;
 
 /**
@@ -72,10 +71,10 @@ record ServerSizes(long spareMemory, long freeSpace, long data) {
 
     private Map<String, String> settings(long buffers, long wal, int segment) {
         return new TreeMap<>(Map.of(
-                "shared_buffers", withUnit(Longs.constrainToRange(buffers, MIN_BUFFERS, MAX_BUFFERS)),
-                "max_wal_size", withUnit(Longs.constrainToRange(wal, (long) MIN_SEGMENTS * segment, MAX_WAL)),
+                "shared_buffers", withUnit(Math.clamp(buffers, MIN_BUFFERS, MAX_BUFFERS)),
+                "max_wal_size", withUnit(Math.clamp(wal, (long) MIN_SEGMENTS * segment, MAX_WAL)),
                 "temp_file_limit",
-                withUnit(Longs.constrainToRange(freeSpace / TEMPORARY_DIVISOR, MIN_TEMPORARY, MAX_TEMPORARY))));
+                withUnit(Math.clamp(freeSpace / TEMPORARY_DIVISOR, MIN_TEMPORARY, MAX_TEMPORARY))));
     }
 
     private static String withUnit(long mib) {

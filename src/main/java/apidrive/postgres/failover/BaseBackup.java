@@ -75,7 +75,7 @@ final class BaseBackup {
     long copy() throws SQLException, IOException {
         DataFolder.requireClonable(primary.getMetaData().getDatabaseMajorVersion(),
                 Sql.first(primary, LOCALE, row -> row.getString(1)).orElseThrow());
-        Sql.first(primary, KEEP_WAL, row -> true);
+        Sql.first(primary, KEEP_WAL, _ -> true);
         String firstSegment = Sql.first(primary, START, row -> row.getString(1)).orElseThrow();
         copyFolder(".", 1);
         End end = Sql.first(primary, STOP, row -> new End(row.getString(1), row.getString(2))).orElseThrow();

@@ -71,7 +71,7 @@ final class GroupMember implements AutoCloseable {
             files.assignTo(group);
         }
         this.lock = files.group().filter(group::equals)
-                .map(own -> FolderLock.acquire(EmbeddedDirectory.folder(setup.home())));
+                .map(_ -> FolderLock.acquire(EmbeddedDirectory.folder(setup.home())));
         try {
             this.register = RaftRegister.open(raftFolder, group, setup.peers(), this::noticeChange);
         } catch (RuntimeException e) {
@@ -132,7 +132,7 @@ final class GroupMember implements AutoCloseable {
 
     /** Does one step; returns how long to wait for a change of the record before the next. */
     Duration step() throws SQLException, IOException {
-        Optional<RaftRegister.Value> value = register.current().filter(current -> hasMajority());
+        Optional<RaftRegister.Value> value = register.current().filter(_ -> hasMajority());
         if (lock.isEmpty() || value.isEmpty()) {
             if (keeper.isPresent()) {
                 keeper.get().pause();
@@ -168,7 +168,7 @@ final class GroupMember implements AutoCloseable {
         lock.ifPresent(FolderLock::close);
         try {
             follower.awaitTermination(MAJORITY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -191,7 +191,7 @@ final class GroupMember implements AutoCloseable {
         setup.wake().run();
         try {
             follower.execute(this::follow);
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
             LOG.debug("the record has changed while the node stops");
         }
     }

@@ -41,7 +41,7 @@ final class GroupNetwork {
         while (!page.isEmpty()) {
             page.stream().filter(member -> member.reachable() && member.profile().directory().isPresent())
                     .forEach(member -> urls.put(member.id(), member.profile().url()));
-            page = membership.table().page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
+            page = membership.table().page(page.getLast().id(), MemberTable.MAX_PAGE);
         }
         urls.remove(membership.id());
         return urls;

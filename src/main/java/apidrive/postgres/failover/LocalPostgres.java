@@ -118,7 +118,7 @@ final class LocalPostgres implements AutoCloseable {
 
     void promote(Roster roster) throws SQLException, IOException {
         setConfirmers(roster);
-        session.one("SELECT pg_promote(false)", row -> true);
+        session.one("SELECT pg_promote(false)", _ -> true);
         require(() -> !state().isStandby(), "the promotion");
     }
 
@@ -202,7 +202,7 @@ final class LocalPostgres implements AutoCloseable {
     private void set(String setting, String value) throws SQLException, IOException {
         isInDoubt = true;
         Sql.run(patient(), "ALTER SYSTEM SET " + setting + " = '" + value.replace("'", "''") + "'");
-        session.one("SELECT pg_reload_conf()", row -> true);
+        session.one("SELECT pg_reload_conf()", _ -> true);
         require(() -> session.one("SELECT current_setting(?)", row -> row.getString(1), setting).equals(value),
                 "the change of " + setting);
         isInDoubt = false;

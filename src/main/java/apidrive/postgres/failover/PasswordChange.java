@@ -48,7 +48,7 @@ final class PasswordChange {
 
     /** Does what is left to do, which mostly needs no statement. Returns the record to propose, if there is one. */
     Optional<GroupRecord> step(GroupRecord record, boolean isPrimary) throws SQLException {
-        Optional<Map<String, String>> next = record.nextPasswords().filter(passwords -> isPrimary);
+        Optional<Map<String, String>> next = record.nextPasswords().filter(_ -> isPrimary);
         Map<String, String> wanted = next.orElse(record.passwords());
         if (isPrimary && !ofReader.equals(Optional.of(wanted))) {
             superuser(wanted).run(connection -> {
@@ -56,7 +56,7 @@ final class PasswordChange {
                 ReaderRole.create(connection, wanted.get(Passwords.RUNNER));
             });
         }
-        ofReader = Optional.of(wanted).filter(passwords -> isPrimary);
+        ofReader = Optional.of(wanted).filter(_ -> isPrimary);
         if (next.isPresent() || !known.equals(Optional.of(wanted))) {
             bringUpToDate(wanted, isPrimary);
         } else if (changedAt.isPresent() && System.nanoTime() - switchBeginNanos > SWITCH_TIME.toNanos()) {

@@ -158,7 +158,7 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
         changes.release();
         try {
             thread.join();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -174,7 +174,7 @@ public final class ReplicatedDirectory implements DirectoryGroup, AutoCloseable 
                 changes.tryAcquire(step().toNanos(), TimeUnit.NANOSECONDS);
                 changes.drainPermits();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             leave();

@@ -58,7 +58,7 @@ final class LeaderCalls {
         Map<NodeId, Attempt> attempts = new HashMap<>();
         try {
             return search(operation, attempts).filter(Committed::isWritten).isPresent();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         } finally {
@@ -126,9 +126,9 @@ final class LeaderCalls {
     private static Reply await(CompletableFuture<Reply> reply) {
         try {
             return reply.get(SealedCalls.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException | TimeoutException _) {
             return Reply.NONE;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return Reply.NONE;
         }

@@ -88,7 +88,7 @@ final class LocalVoter {
             node.close();
             Optional<SavedState> saved = read();
             if (saved.isPresent()) {
-                saved.get().write(folder);  // first, because on Java 17 each MicroRaft node leaks a thread group
+                saved.get().write(folder);  // first, so that no node starts while the disk still fails
             }
             start(saved);
         } catch (IOException | RuntimeException e) {

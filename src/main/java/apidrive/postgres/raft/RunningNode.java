@@ -65,7 +65,7 @@ final class RunningNode implements AutoCloseable {
     }
 
     Optional<Voter> leader() {
-        return Optional.ofNullable(node.getTerm().getLeaderEndpoint()).filter(any -> !isTerminated())
+        return Optional.ofNullable(node.getTerm().getLeaderEndpoint()).filter(_ -> !isTerminated())
                 .map(outbox::locate);
     }
 
@@ -120,7 +120,7 @@ final class RunningNode implements AutoCloseable {
                     new VoterChange(node).step(keep, add);
                 }
             });
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
             // this node has just been closed
         }
     }
@@ -145,7 +145,7 @@ final class RunningNode implements AutoCloseable {
                 .build();
         node.getEffectiveMembers().getVotingMembers().stream().filter(voter -> !voter.equals(self))
                 .max(Comparator.comparing(voter -> stored.getOrDefault(voter, 0L))).map(outbox::locate)
-                .ifPresent(successor -> outbox.sendNow(successor, startElection).exceptionally(lost -> null).join());
+                .ifPresent(successor -> outbox.sendNow(successor, startElection).exceptionally(_ -> null).join());
     }
 
     /** When this returns, the node writes no more. */

@@ -51,7 +51,7 @@ record SavedState(UUID group, UUID id, int term, Optional<RaftEndpoint> vote, Op
         List<String> lines;
         try {
             lines = Files.readAllLines(folder.resolve(FILE), ISO_8859_1);
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the Raft state in " + folder, e);

@@ -71,7 +71,7 @@ class AccountsTest {
         assertThat(useLink(token, "short")).isEqualTo(400);
         assertThat(stranger.ok("POST", "/api/drive/password-link/check", "Token", token).members())
                 .containsEntry("Name", "ivy").containsEntry("IsInvitation", true);
-        assertThat(concurrently(4, number -> useLink(token, PASSWORD))).containsOnlyOnce(200)
+        assertThat(concurrently(4, _ -> useLink(token, PASSWORD))).containsOnlyOnce(200)
                 .isSubsetOf(200, 401, 503);  // 503 for one that arrives while the first sets the password
         assertThat(useLink(token, PASSWORD)).isEqualTo(401);
         assertThat(stranger.session(signIn(stranger, " IVY", PASSWORD)).status("GET", "/api/admin/node"))
@@ -132,7 +132,7 @@ class AccountsTest {
         invite(admin, "colleague");
         TestClient ofColleague = afterSignIn(stranger, "colleague");
         TestClient ofBoth = afterSignIn(afterSignIn(stranger, "victim"), "colleague");
-        IntStream.range(0, 5).forEach(number -> signIn(stranger, "victim", "guess").is(401));
+        IntStream.range(0, 5).forEach(_ -> signIn(stranger, "victim", "guess").is(401));
 
         List<CompletableFuture<Integer>> waiting = new Database(node.directory().runner()).inTransaction(lock -> {
             Sql.exists(lock, "SELECT FROM directory.sign_in_failure FOR UPDATE");  // so the first try does not end

@@ -222,7 +222,7 @@ class BreakInTest {
 
     @Test
     void a_long_review_comes_in_pages() {
-        IntStream.rangeClosed(0, Reviews.PAGE).forEach(i -> createLink(ada, name + "/"));
+        IntStream.rangeClosed(0, Reviews.PAGE).forEach(_ -> createLink(ada, name + "/"));
 
         Reply first = ada.get(REVIEW);
 

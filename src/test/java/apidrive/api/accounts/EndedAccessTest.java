@@ -406,7 +406,7 @@ class EndedAccessTest {
                         "Tus-Resumable", "1.0.0", "Upload-Offset", "0", "Content-Type",
                         "application/offset+octet-stream").status()),
                 "Hifadhi grant", way(() -> share(thief, "hifadhi/" + hifadhi.replace('@', '/'), "Kind", "address",
-                        "With", "127.0.0.1"), any -> stranger.status("GET", "/api/v1/download/" + hifadhi)),
+                        "With", "127.0.0.1"), _ -> stranger.status("GET", "/api/v1/download/" + hifadhi)),
                 "zip selection", way(() -> createLink(thief, "ada/box/") + "/?" + thief.postJson(FILES
                         + "ada/box/?zip", "{\"Names\": [\"a\"]}").ok().text("Query").orElseThrow(),
                         url -> stranger.status("GET", url)),

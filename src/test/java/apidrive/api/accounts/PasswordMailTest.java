@@ -110,7 +110,7 @@ class PasswordMailTest {
 
     @Test
     void a_recipient_gets_five_links_and_colleagues_get_theirs() {
-        assertThat(IntStream.range(0, 6).map(number -> forget(stranger, "one@example.org").status()))
+        assertThat(IntStream.range(0, 6).map(_ -> forget(stranger, "one@example.org").status()))
                 .containsExactly(204, 204, 204, 204, 204, 429);
         forget(stranger, "other@example.org").is(204);
     }

@@ -94,7 +94,7 @@ class SecondFactorTest {
         TestFactor factor = TestFactor.setUp(node, ben);
         String code = factor.nextCode();
 
-        assertThat(TestClient.concurrently(3, any -> ben.json("POST", ROUTE + "/recovery-codes", "Code", code)
+        assertThat(TestClient.concurrently(3, _ -> ben.json("POST", ROUTE + "/recovery-codes", "Code", code)
                 .status())).containsExactlyInAnyOrder(200, 403, 403);
 
         signIn("ben", code).is(403);
@@ -114,7 +114,7 @@ class SecondFactorTest {
         TestFactor factor = TestFactor.setUp(node, cem);
         String wrong = factor.app().code(node.now().minus(Duration.ofDays(1)));
 
-        assertThat(TestClient.concurrently(7, any -> cem.json("POST", ROUTE + "/removal", "Code", wrong).status()))
+        assertThat(TestClient.concurrently(7, _ -> cem.json("POST", ROUTE + "/removal", "Code", wrong).status()))
                 .containsExactlyInAnyOrder(403, 403, 403, 403, 403, 429, 429);
 
         signIn("cem", factor.app().code(node.now())).is(429);

@@ -100,7 +100,7 @@ class ServersComeAndGoIT extends NetworkPageFixture {
     @Thorough
     @Test
     void many_servers_are_filtered_by_zone_and_state() {
-        List<TestNode> more = IntStream.range(0, 5).mapToObj(i -> startAndJoin("quito")).toList();
+        List<TestNode> more = IntStream.range(0, 5).mapToObj(_ -> startAndJoin("quito")).toList();
         List<String> urls = more.stream().map(node -> node.uri("").toString()).toList();
         browser.await("all", () -> browser.text().contains("8 servers, all online"));
         browser.find("input[list=zones]").sendKeys("quito", Keys.ENTER);

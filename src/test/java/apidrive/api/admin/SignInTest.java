@@ -84,7 +84,7 @@ class SignInTest {
     @Test
     void only_one_concurrent_use_of_a_link_succeeds() {
         String token = linkToken(node);
-        List<CompletableFuture<Integer>> all = IntStream.range(0, 4).mapToObj(i -> CompletableFuture.supplyAsync(
+        List<CompletableFuture<Integer>> all = IntStream.range(0, 4).mapToObj(_ -> CompletableFuture.supplyAsync(
                 () -> signIn(adminApi(node), token).status())).toList();
 
         assertThat(all.stream().map(CompletableFuture::join)).containsExactlyInAnyOrder(200, 401, 401, 401);

@@ -95,7 +95,7 @@ class BatchTest {
 
     @Test
     void refuses_more_than_4096_items_and_other_formats() {
-        Document[] many = IntStream.range(0, 4_097).mapToObj(i -> new Document().with("Id", chunk(1).id()))
+        Document[] many = IntStream.range(0, 4_097).mapToObj(_ -> new Document().with("Id", chunk(1).id()))
                 .toArray(Document[]::new);
 
         assertThat(caller.postBson("/api/drive/batch/retrieve", many).status()).isEqualTo(413);

@@ -497,7 +497,7 @@ class DavTest {
         ada.write("public/source", "second");
         TestClient editor = ada.with("If", "</dav/" + file + "> ([" + property(ada, file, "getetag").get(0) + "])");
 
-        assertThat(concurrently(6, number -> transfer(editor, "COPY", "public/source", file)))
+        assertThat(concurrently(6, _ -> transfer(editor, "COPY", "public/source", file)))
                 .containsOnly(204, 412).containsOnlyOnce(204);
     }
 
@@ -537,13 +537,13 @@ class DavTest {
 
         assertThat(concurrently(6, number -> editor.write(file, "by " + number)))
                 .containsOnly(204, 412).containsOnlyOnce(204);
-        assertThat(concurrently(6, number -> send(ada, "LOCK", file, LOCK).status()))
+        assertThat(concurrently(6, _ -> send(ada, "LOCK", file, LOCK).status()))
                 .containsOnly(200, 423).containsOnlyOnce(200);
-        assertThat(concurrently(6, number -> send(ada, "LOCK", folder + "new", LOCK).status()))
+        assertThat(concurrently(6, _ -> send(ada, "LOCK", folder + "new", LOCK).status()))
                 .containsOnly(201, 423).containsOnlyOnce(201);
         for (int round = 0; round < RACES; round++) {
             String created = folder + round + "/";
-            assertThat(concurrently(6, number -> ada.status("MKCOL", created)))
+            assertThat(concurrently(6, _ -> ada.status("MKCOL", created)))
                     .containsOnly(201, 405).containsOnlyOnce(201);
         }
     }
@@ -552,7 +552,7 @@ class DavTest {
     void a_copy_succeeds_while_its_destination_is_created_or_deleted() {
         for (int round = 0; round < RACES; round++) {
             String copy = folder + "copy" + round;
-            assertThat(concurrently(3, number -> transfer(ada, "COPY", file, copy))).containsOnly(201, 204);
+            assertThat(concurrently(3, _ -> transfer(ada, "COPY", file, copy))).containsOnly(201, 204);
             assertThat(concurrently(2, number -> number == 0 ? ada.status("DELETE", copy)
                     : transfer(ada, "COPY", file, copy))).isSubsetOf(201, 204);
         }

@@ -221,7 +221,7 @@ class FileDatesTest {
     private static String stat(String path) {
         Reply head = files.head(path).is(200);
         return head.headers().firstValue(DATE).orElseThrow()
-                + head.headers().firstValue(BIT).map(bit -> " executable").orElse("");
+                + head.headers().firstValue(BIT).map(_ -> " executable").orElse("");
     }
 
     private static Map<String, String> metadata(String key) {

@@ -132,7 +132,7 @@ class KilledFilesIT {
                 answered.put(name, false);
             }
             return true;
-        } catch (UncheckedIOException e) {
+        } catch (UncheckedIOException _) {
             return false;
         }
     }

@@ -69,7 +69,7 @@ class LinksTest {
         admin.ok("POST", "/api/admin/accounts", "Name", "quins-friend");
 
         for (int round = 0; round < 4; round++) {
-            assertThat(concurrently(12, i -> quin.json("POST", "/api/drive/shares", "Space", "quin", "Path", "",
+            assertThat(concurrently(12, _ -> quin.json("POST", "/api/drive/shares", "Space", "quin", "Path", "",
                     "With", "quins-friend").status())).allMatch(status -> status < 300);
         }
 
@@ -139,7 +139,7 @@ class LinksTest {
         ada.write(FILES + "ada/history", "the original");
         String link = createLink(ada, "ada/history", "Rights", List.of("change"));
 
-        IntStream.range(0, 12).forEach(i -> stranger.write(link, ""));
+        IntStream.range(0, 12).forEach(_ -> stranger.write(link, ""));
 
         assertThat(ada.read(FILES + "ada/history?version=1")).isEqualTo("the original");
     }
@@ -194,7 +194,7 @@ class LinksTest {
 
         assertThat(stranger.status("HEAD", link)).isEqualTo(200);
         assertThat(stranger.with("Range", "bytes=99-").status("GET", link)).isEqualTo(416);
-        assertThat(concurrently(12, number -> stranger.with("Range", "bytes=1-").status("GET", link)))
+        assertThat(concurrently(12, _ -> stranger.with("Range", "bytes=1-").status("GET", link)))
                 .containsOnly(206, 404).filteredOn(status -> status == 206).hasSize(3);
     }
 
@@ -223,7 +223,7 @@ class LinksTest {
         String link = createLink(ada, "ada/thirds/", "MaxDownloads", 1);
 
         stranger.get(link + "/large", "Range", "bytes=0-999").is(206);
-        assertThat(concurrently(12, number -> stranger.get(link + "/small", "Range", "bytes=0-0").status()))
+        assertThat(concurrently(12, _ -> stranger.get(link + "/small", "Range", "bytes=0-0").status()))
                 .containsOnly(206, 404).filteredOn(status -> status == 206).hasSize(5);
         stranger.get(link + "?info").is(404);
     }

@@ -88,7 +88,7 @@ class KilledUploadIT {
             if (read < 0) {
                 try {
                     until.await();
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     Thread.currentThread().interrupt();
                 }
                 throw new IOException("the client disconnected");

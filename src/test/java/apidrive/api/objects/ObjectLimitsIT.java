@@ -124,7 +124,7 @@ class ObjectLimitsIT {
             TestClient web = TestClient.of(node);
             byte[] data = random(3_000_000);
             String path = PATH + "/" + storeObject(web, data);
-            assertThat(runConcurrently(number -> {
+            assertThat(runConcurrently(_ -> {
                 Reply answer = web.get(path);
                 while (answer.status() == 503) {
                     answer = web.get(path);

@@ -143,7 +143,7 @@ class SignOnPagesIT {
         browser.type("login", subject);
         try {
             browser.find("[name=login]").sendKeys(Keys.ENTER);
-        } catch (WebDriverException e) {
+        } catch (WebDriverException _) {
             // The tab can close itself before the driver answers. The caller checks the outcome.
         }
         browser.driver.switchTo().window(page);

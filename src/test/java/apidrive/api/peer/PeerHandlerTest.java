@@ -122,9 +122,9 @@ class PeerHandlerTest {
     @BeforeEach
     void start() throws Exception {
         List<PeerRoute> routes = List.of(new Route("/api/peer/open", false, body -> body),
-                new Route("/api/peer/members", true, body -> body), new Route("/api/peer/busy", true, body -> {
+                new Route("/api/peer/members", true, body -> body), new Route("/api/peer/busy", true, _ -> {
                     throw BUSY.because("not now", Duration.ofSeconds(9));
-                }), new Route("/api/peer/broken", true, body -> {
+                }), new Route("/api/peer/broken", true, _ -> {
                     throw new IllegalStateException("a secret of the node");
                 }));
         PeerHandler handler = new PeerHandler(new RequestSigner("net", 10, KEY, SERVER, serverStart), routes,

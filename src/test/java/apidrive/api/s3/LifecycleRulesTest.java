@@ -135,7 +135,7 @@ class LifecycleRulesTest extends BucketFixture {
     }
 
     private static LifecycleRule.Builder rule(String id) {
-        return LifecycleRule.builder().id(id).status("Enabled").filter(filter -> { });
+        return LifecycleRule.builder().id(id).status("Enabled").filter(_ -> { });
     }
 
     private void set(S3Client client, LifecycleRule... rules) {

@@ -83,7 +83,7 @@ class MultipartTest {
         }
 
         CompleteMultipartUploadResponse complete(CompletedPart... parts) {
-            return complete(request -> { }, parts);
+            return complete(_ -> { }, parts);
         }
 
         CompleteMultipartUploadResponse complete(Consumer<CompleteMultipartUploadRequest.Builder> options,
@@ -244,7 +244,7 @@ class MultipartTest {
         CompletedPart part = upload.part(1, SMALL);
 
         concurrently(4,
-                number -> upload.complete(request -> request.ifNoneMatch("*"), part).sdkHttpResponse().statusCode());
+                _ -> upload.complete(request -> request.ifNoneMatch("*"), part).sdkHttpResponse().statusCode());
         alice.write(file(), "newer");
 
         assertThat(upload.complete(part).versionId()).isNotNull();
@@ -338,7 +338,7 @@ class MultipartTest {
     }
 
     private Sending start() {
-        return start(bucket, request -> { });
+        return start(bucket, _ -> { });
     }
 
     private static Sending start(String bucket, Consumer<CreateMultipartUploadRequest.Builder> options) {

@@ -142,7 +142,7 @@ class ObjectsTest {
 
     @Test
     void exactly_one_of_concurrent_conditional_writes_succeeds() {
-        assertThat(concurrently(6, n -> status(() -> put("d/lock", "one", r -> r.ifNoneMatch("*")))))
+        assertThat(concurrently(6, _ -> status(() -> put("d/lock", "one", r -> r.ifNoneMatch("*")))))
                 .containsOnly(200, 412).containsOnlyOnce(200);
         assertThat(concurrently(6, n -> status(() -> put("d/lock", "" + n, r -> r.ifMatch(MD5_OF_ONE)))))
                 .containsOnly(200, 412).containsOnlyOnce(200);
@@ -163,7 +163,7 @@ class ObjectsTest {
     @Test
     void overwriting_keeps_the_versions_of_other_protocols() {
         alice.write(folder + "a", "one");
-        IntStream.range(0, 11).forEach(number -> put("a", ""));
+        IntStream.range(0, 11).forEach(_ -> put("a", ""));
 
         assertThat(alice.read(folder + "a?version=1")).isEqualTo("one");
     }
@@ -309,7 +309,7 @@ class ObjectsTest {
 
     @Test
     void writers_are_not_disturbed_when_their_folder_disappears() {
-        assertThat(concurrently(4, n -> status(() -> IntStream.range(0, 5).forEach(round -> {
+        assertThat(concurrently(4, n -> status(() -> IntStream.range(0, 5).forEach(_ -> {
             put("a/locks/" + n, "");
             delete("a/locks/" + n, null);
         })))).containsOnly(200);
@@ -472,7 +472,7 @@ class ObjectsTest {
     }
 
     private String put(String key, String text) {
-        return put(key, text, request -> { });
+        return put(key, text, _ -> { });
     }
 
     /** Returns the version id. */
@@ -481,7 +481,7 @@ class ObjectsTest {
     }
 
     private String get(String key) {
-        return get(key, request -> { });
+        return get(key, _ -> { });
     }
 
     private String get(String key, Consumer<GetObjectRequest.Builder> options) {

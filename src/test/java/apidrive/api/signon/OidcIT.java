@@ -432,7 +432,7 @@ class OidcIT {
         Reply report = admin.json("POST", OIDC + "/test", provider.settings().with(member, value));
         List<String> names = report.all("Steps.Name");
         assertThat(report.one("HasPassed")).as(report.text()).isEqualTo("false");
-        return names.get(names.size() - 1) + ": " + report.all("Steps.Detail").get(names.size() - 1);
+        return names.getLast() + ": " + report.all("Steps.Detail").get(names.size() - 1);
     }
 
     private static Trip trip(String subject) {

@@ -105,7 +105,7 @@ public final class SqlRecorder extends SocketFactory {
         private void endRoundTrip() {
             roundTrips++;
             if (!statements.isEmpty() && statements.get(0).startsWith("BEGIN")
-                    && !statements.get(statements.size() - 1).matches("COMMIT|ROLLBACK")) {
+                    && !statements.getLast().matches("COMMIT|ROLLBACK")) {
                 return;
             }
             if (statements.stream().anyMatch(sql -> !sql.isEmpty())) {  // the pool tests with an empty statement

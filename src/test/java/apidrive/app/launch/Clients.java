@@ -172,7 +172,7 @@ public final class Clients implements AutoCloseable {
                 work.once();
                 Thread.sleep(pause.toMillis());
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -182,7 +182,7 @@ public final class Clients implements AutoCloseable {
         Chunk chunk = chunk(number);
         for (URI node : nodes) {
             int status = put(node, chunk);
-            statuses.computeIfAbsent(status, any -> new AtomicLong()).incrementAndGet();
+            statuses.computeIfAbsent(status, _ -> new AtomicLong()).incrementAndGet();
             if (status == OK) {
                 acknowledged.add(number);
                 return;
@@ -195,7 +195,7 @@ public final class Clients implements AutoCloseable {
         try {
             return http.send(request(node, chunk).PUT(HttpRequest.BodyPublishers.ofByteArray(chunk.data())).build(),
                     HttpResponse.BodyHandlers.discarding()).statusCode();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return BROKEN;  // the node is gone; what it did with the chunk is not known
         }
     }
@@ -229,7 +229,7 @@ public final class Clients implements AutoCloseable {
             }
             falseNotFound.addAndGet(answer.statusCode() == NOT_FOUND ? 1 : 0);
             return answer.statusCode();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return BROKEN;
         }
     }

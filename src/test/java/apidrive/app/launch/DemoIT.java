@@ -295,7 +295,7 @@ class DemoIT {
     private static String commandLine(ProcessHandle process) {
         try {
             return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";  // it has just ended
         }
     }
@@ -316,7 +316,7 @@ class DemoIT {
             try (ServerSocket socket = new ServerSocket(port + node - 1, 1,
                     InetAddress.getByName("127.0.0." + node))) {
                 socket.setReuseAddress(true);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return false;
             }
         }

@@ -105,8 +105,8 @@ class ManyPartsIT {
         CompletableFuture<List<Integer>> sent;
         try (Connection blocker = database.runner().getConnection()) {
             blocker.setAutoCommit(false);
-            Sql.rows(blocker, "SELECT FROM directory.multipart_upload FOR UPDATE", row -> true);
-            sent = CompletableFuture.supplyAsync(() -> concurrently(REQUESTS, number -> request.get().status()));
+            Sql.rows(blocker, "SELECT FROM directory.multipart_upload FOR UPDATE", _ -> true);
+            sent = CompletableFuture.supplyAsync(() -> concurrently(REQUESTS, _ -> request.get().status()));
             Thread.sleep(BLOCKED.toMillis());  // lets the requests pile up
             blocker.rollback();
         }

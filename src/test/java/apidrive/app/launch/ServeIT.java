@@ -244,7 +244,7 @@ class ServeIT {
     private static String commandLine(ProcessHandle process) {
         try {
             return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";  // it has just ended
         }
     }

@@ -202,7 +202,7 @@ class WorstTreeIT {
                 <propfind xmlns="DAV:"><prop><trashbin-filename xmlns="http://nextcloud.org/ns"/></prop></propfind>"""
                 .getBytes(UTF_8)));
         requireAll(recipient.call("PROPFIND", "/remote.php/webdav/", null));
-        assertThat(concurrently(12, number -> recipient.status("GET",
+        assertThat(concurrently(12, _ -> recipient.status("GET",
                 "/ocs/v2.php/search/providers/files/search?term=z"))).isSubsetOf(200, 429);
     }
 
@@ -276,7 +276,7 @@ class WorstTreeIT {
                     .completeMultipartUploadRequest(upload -> upload.bucket("bkt").key("a").uploadId("a"))).url()
                     .toString();
 
-            assertThat(concurrently(24, number -> stranger.post(complete, parts).status())).isSubsetOf(400, 503);
+            assertThat(concurrently(24, _ -> stranger.post(complete, parts).status())).isSubsetOf(400, 503);
         }
     }
 
@@ -420,7 +420,7 @@ class WorstTreeIT {
                 sockets.add(socket);
                 try {
                     socket.getOutputStream().write(start);
-                } catch (SocketException e) {
+                } catch (SocketException _) {
                     socket.close();  // the node has closed it already
                 }
             }
@@ -493,7 +493,7 @@ class WorstTreeIT {
     private static String status(Socket socket) {
         try {
             return new String(socket.getInputStream().readNBytes(12), UTF_8);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "closed";
         }
     }

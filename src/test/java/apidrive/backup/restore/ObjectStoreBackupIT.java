@@ -170,7 +170,7 @@ class ObjectStoreBackupIT {
         assertThat(modifiedAt(kept)).isEqualTo(keptAt);
         assertThat(restored.number("SELECT count(*) FROM directory.piece WHERE NOT is_damaged")).isEqualTo(4);
         assertThat(restored.number("SELECT count(*) FROM apidrive.chunk")).isLessThan(10);
-        assertHasEverything(person -> await().until(() -> restored.number(
+        assertHasEverything(_ -> await().until(() -> restored.number(
                 "SELECT count(*) FROM directory.piece_deletion WHERE due_at > now() + interval '29 days'") == 1));
         assertThat(bucket.objects()).as("a later backup needs the later file").isEqualTo(objects);
     }

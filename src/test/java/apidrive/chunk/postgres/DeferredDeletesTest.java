@@ -200,6 +200,6 @@ class DeferredDeletesTest {
     }
 
     private static List<Chunk> some(List<Chunk> chunks, Random random) {
-        return chunks.stream().filter(chunk -> random.nextInt(3) == 0).toList();
+        return chunks.stream().filter(_ -> random.nextInt(3) == 0).toList();
     }
 }

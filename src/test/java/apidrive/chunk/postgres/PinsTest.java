@@ -364,7 +364,7 @@ class PinsTest {
         for (int round = 0; round < 60; round++) {
             UUID old = new UUID(3, round);
             UUID fresh = new UUID(4, round);
-            List<Chunk> chunks = IntStream.range(0, 12).mapToObj(i -> chunk("raced " + random.nextLong())).toList();
+            List<Chunk> chunks = IntStream.range(0, 12).mapToObj(_ -> chunk("raced " + random.nextLong())).toList();
             store.put(chunks.stream().map(one -> pinned(one, old)).toList(), MONTH.from(NOON));
             boolean hasLease = round % 3 == 0;
             long pause = random.nextInt(3_000);
@@ -407,7 +407,7 @@ class PinsTest {
                 case 0, 1, 2 -> {
                     objects.add(new UUID(9, i));
                     store.put(IntStream.range(0, 1 + random.nextInt(6)).mapToObj(
-                            n -> pinned(chunk("x".repeat(random.nextInt(40))), objects.get(objects.size() - 1)))
+                            _ -> pinned(chunk("x".repeat(random.nextInt(40))), objects.getLast()))
                             .toList(), term);
                 }
                 case 3 -> store.put(puts(some), term);

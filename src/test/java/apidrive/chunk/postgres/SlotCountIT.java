@@ -101,7 +101,7 @@ class SlotCountIT {
     private int use(PostgresChunkStore war, Random random) {
         Instant now = now();
         List<Chunk> some = IntStream.range(0, 1 + random.nextInt(24))
-                .mapToObj(i -> chunk("chunk " + random.nextInt(CHUNKS))).toList();
+                .mapToObj(_ -> chunk("chunk " + random.nextInt(CHUNKS))).toList();
         List<PutResult> results = war.put(ChunkStoreContract.puts(some), MONTH.from(now));
         for (int i = 0; i < some.size(); i++) {
             if (results.get(i).refusal().isEmpty()) {
@@ -109,7 +109,7 @@ class SlotCountIT {
             }
         }
         List<ChunkId> others = IntStream.range(0, 8)
-                .mapToObj(i -> chunk("chunk " + random.nextInt(CHUNKS)).id()).toList();
+                .mapToObj(_ -> chunk("chunk " + random.nextInt(CHUNKS)).id()).toList();
         war.renew(others, MONTH.from(now), false).forEach(this::promise);
         return results.size();
     }

@@ -183,7 +183,7 @@ class RequestBatcherTest {
         byte[] result = Format.BSON.write(new Document().with("Id", chunk(1).id()));
         server.with(answering(Arrays.copyOf(result, result.length - 1)));
         assertThatThrownBy(() -> answer(store(3).get(1))).hasMessageContaining("ends within a document");
-        DocumentsBody body = new DocumentsBody(1_024, document -> {
+        DocumentsBody body = new DocumentsBody(1_024, _ -> {
             throw new IOException("more results than there were chunks");
         });
         body.onSubscribe(NO_SUBSCRIPTION);

@@ -31,7 +31,7 @@ class RequestFailureTest {
                 client.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(UTF_8));
                 client.shutdownOutput();
                 client.getInputStream().readAllBytes();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 continue;  // the client has reset the connection, or the test has ended
             }
         }

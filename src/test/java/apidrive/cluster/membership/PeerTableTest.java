@@ -39,7 +39,7 @@ class PeerTableTest {
     @Test
     void concurrent_starts_all_get_the_same_key() {
         List<CompletableFuture<PeerTable.Own>> all = IntStream.range(0, 4)
-                .mapToObj(i -> CompletableFuture.supplyAsync(store::own)).toList();
+                .mapToObj(_ -> CompletableFuture.supplyAsync(store::own)).toList();
         List<NodeId> ids = all.stream().map(one -> one.join().key().id()).distinct().toList();
 
         assertThat(ids).hasSize(1);

@@ -33,7 +33,7 @@ public final class SimNetwork {
     /** Each node's real announcement, against which the tables are checked. */
     final Map<NodeId, Announcement> truth = new HashMap<>();
     /** Receives every announcement that any node makes. */
-    Consumer<Announcement> onAnnouncement = announcement -> { };
+    Consumer<Announcement> onAnnouncement = _ -> { };
     /** Calls from outside that were refused. */
     long refused;
     /** The share of messages lost, each way. */

@@ -205,7 +205,7 @@ public final class SimNode {
     private void ping(byte[] body, Consumer<byte[]> answer) {
         try {
             answer.accept(swim.answer(body, clock()));
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             answer.accept(null);
         }
         swim.admitPending(clock());
@@ -246,7 +246,7 @@ public final class SimNode {
                         try {
                             conversation.receive(answer, clock());
                             converse(conversation, url, run);
-                        } catch (ProblemException e) {
+                        } catch (ProblemException _) {
                             rejections.count(RejectionReason.FOREIGN_NETWORK);
                         }
                     }
@@ -256,7 +256,7 @@ public final class SimNode {
     private void serveExchange(byte[] body, Consumer<byte[]> answer) {
         try {
             answer.accept(exchange.answer(body, clock()));
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             answer.accept(null);
         }
     }

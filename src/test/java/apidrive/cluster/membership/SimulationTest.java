@@ -201,7 +201,7 @@ class SimulationTest {
         AtomicInteger deaths = new AtomicInteger();
         observers.forEach(node -> node.table.onChange((id, member) -> member
                 .filter(changed -> changed.observed() == ObservedState.DEAD)
-                .ifPresent(dead -> deaths.incrementAndGet())));
+                .ifPresent(_ -> deaths.incrementAndGet())));
         return deaths;
     }
 
@@ -210,7 +210,7 @@ class SimulationTest {
         AtomicInteger deaths = new AtomicInteger();
         observers.forEach(node -> node.table.onChange((id, member) -> member
                 .filter(changed -> changed.observed() == ObservedState.DEAD && !id.equals(ignored.key.id()))
-                .ifPresent(dead -> deaths.incrementAndGet())));
+                .ifPresent(_ -> deaths.incrementAndGet())));
         return deaths;
     }
 }

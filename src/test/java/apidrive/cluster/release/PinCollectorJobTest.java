@@ -217,7 +217,7 @@ class PinCollectorJobTest {
     @Test
     void accepts_a_release_while_its_own_directory_is_away() {
         releases(SmallNetwork.SELF).accept(Release.sign(DIRECTORY, List.of(DELETED)));
-        new PinDeletionJob(here.releases(), deleted -> { }).step(NOON);
+        new PinDeletionJob(here.releases(), _ -> { }).step(NOON);
 
         assertThat(here.owners().after(PinId.LOWEST, 10)).containsExactly(KEPT);
     }

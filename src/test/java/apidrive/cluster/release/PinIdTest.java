@@ -37,7 +37,7 @@ class PinIdTest {
     void any_clock_gives_a_valid_pin_with_46_random_bits() {
         for (long second : new long[] {Instant.MIN.getEpochSecond(), -1, 1 << 16, Instant.MAX.getEpochSecond()}) {
             UUID first = at(second);
-            long changedBits = IntStream.range(0, 100).mapToLong(i -> at(second).getLeastSignificantBits())
+            long changedBits = IntStream.range(0, 100).mapToLong(_ -> at(second).getLeastSignificantBits())
                     .reduce(0, (changed, bits) -> changed | (bits ^ first.getLeastSignificantBits()));
 
             assertThat(first.variant()).isEqualTo(2);

@@ -130,7 +130,7 @@ class PinReleaseJobTest {
 
     private PinReleaseJob job() {
         ReplicaStore peer = new LocalReplicaStore(null, null, null, releases(there, epochsThere), null, () -> NOON);
-        ReleaseSender sender = new ReleaseSender(network, node -> new RemoteReplicaStore((route, body, maxBytes) -> {
+        ReleaseSender sender = new ReleaseSender(network, _ -> new RemoteReplicaStore((route, body, maxBytes) -> {
             if (isPeerFailing) {
                 throw PEER_FAILED.because("simulated");
             }
@@ -140,7 +140,7 @@ class PinReleaseJobTest {
             if (hasLostLock) {
                 throw NOT_READY.because("simulated");
             }
-        }), sender, () -> isFull, now -> isBehind, () -> runningTime);
+        }), sender, () -> isFull, _ -> isBehind, () -> runningTime);
     }
 
     private NodeReleases releases(MemoryReleases rows, MemoryEpochs epochs) {

@@ -110,9 +110,9 @@ class ReleaseTablesTest {
     void a_commit_waits_for_a_release_in_progress_and_fails() {
         expire(ONE);
         CompletableFuture<Void> isReleasing = new CompletableFuture<>();
-        CompletableFuture<Integer> commit = isReleasing.thenApplyAsync(now -> database.update(COMMIT, ONE));
+        CompletableFuture<Integer> commit = isReleasing.thenApplyAsync(_ -> database.update(COMMIT, ONE));
 
-        new PostgresDirectoryPins(database.withCheckBeforeCommit(connection -> {
+        new PostgresDirectoryPins(database.withCheckBeforeCommit(_ -> {
             isReleasing.complete(null);
             await().until(() -> TABLES.number("SELECT count(*) FROM pg_stat_activity WHERE datname = "
                     + "current_database() AND cardinality(pg_blocking_pids(pid)) > 0") > 0);

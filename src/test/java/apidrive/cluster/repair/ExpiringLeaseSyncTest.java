@@ -112,7 +112,7 @@ class ExpiringLeaseSyncTest {
                 throw Problem.PEER_FAILED.because("broken");
             }
             ((List<?>) arguments[0])
-                    .forEach(one -> sent.computeIfAbsent(node, key -> new ArrayList<>()).add((LeaseInfo) one));
+                    .forEach(one -> sent.computeIfAbsent(node, _ -> new ArrayList<>()).add((LeaseInfo) one));
             return null;
         });
     }

@@ -61,7 +61,7 @@ class LeaseOwnersRepairTest {
 
     @Test
     void the_chunk_outlives_the_address_after_a_handoff() {
-        new HandoffJob(other.network, node -> replica.remote(), other.chunks, other.queue).step(LATER);
+        new HandoffJob(other.network, _ -> replica.remote(), other.chunks, other.queue).step(LATER);
 
         assertThat(other.hasChunk()).isFalse();
         assertThat(replica.removeStrangers().hasChunk()).isTrue();
@@ -71,7 +71,7 @@ class LeaseOwnersRepairTest {
     void the_copy_outlives_the_address_after_a_hint() {
         other.queue.add(List.of(new HealQueue.Hint(CHUNK.id(), RANKING.get(0), Set.of())), NOW);
 
-        new HealJob(other.network, node -> replica.remote(), other.chunks, other.queue, MONTH,
+        new HealJob(other.network, _ -> replica.remote(), other.chunks, other.queue, MONTH,
                 new Throttle(1e9, () -> 0)).step(LATER);
 
         assertThat(replica.removeStrangers().hasChunk()).isTrue();
@@ -81,7 +81,7 @@ class LeaseOwnersRepairTest {
     void the_copy_outlives_the_address_after_a_sync() {
         other.network.unreachable.addAll(RANKING.subList(1, RANKING.size()));
 
-        new SyncJob(other.network, node -> replica.remote(), other.chunks, other.queue, MONTH, new Random(1))
+        new SyncJob(other.network, _ -> replica.remote(), other.chunks, other.queue, MONTH, new Random(1))
                 .step(LATER);
 
         assertThat(replica.removeStrangers().hasChunk()).isTrue();

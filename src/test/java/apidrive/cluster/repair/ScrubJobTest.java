@@ -128,7 +128,7 @@ class ScrubJobTest {
         Database superuser = new Database(tenant.superuser());
         superuser.update("CREATE EXTENSION pg_buffercache");
         await().until(() -> superuser.first("SELECT FROM pg_buffercache_evict_relation(?::regclass) "
-                + "WHERE buffers_skipped = 0", row -> true, "apidrive." + relation).isPresent());
+                + "WHERE buffers_skipped = 0", _ -> true, "apidrive." + relation).isPresent());
         PageFiles.flipBit(superuser, "apidrive." + relation);
 
         finishPass(LATER);

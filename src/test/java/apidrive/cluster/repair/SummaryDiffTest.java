@@ -62,6 +62,6 @@ class SummaryDiffTest {
     }
 
     private static ToIntFunction<IdPrefix> at(int rank) {
-        return prefix -> rank;
+        return _ -> rank;
     }
 }

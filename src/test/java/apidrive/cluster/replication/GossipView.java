@@ -184,7 +184,7 @@ final class GossipView implements View {
 
     private static Optional<Announcement> verify(Announcement announcement) {
         return VERIFIED.computeIfAbsent(announcement,
-                one -> new SignedAnnouncementPolicy(NAME, url -> true, new RejectionCounts()).admit(one));
+                one -> new SignedAnnouncementPolicy(NAME, _ -> true, new RejectionCounts()).admit(one));
     }
 
     private long nanos() {
@@ -290,7 +290,7 @@ final class GossipView implements View {
     private static void ignoreRefusal(Runnable work) {
         try {
             work.run();
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             // the caller times out
         }
     }

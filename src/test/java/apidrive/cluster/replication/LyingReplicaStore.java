@@ -39,7 +39,7 @@ final class LyingReplicaStore implements ReplicaStore {
 
     @Override
     public List<Optional<Problem>> store(List<Replica> replicas) {
-        return replicas.stream().map(replica -> Optional.<Problem>empty()).toList();
+        return replicas.stream().map(_ -> Optional.<Problem>empty()).toList();
     }
 
     @Override

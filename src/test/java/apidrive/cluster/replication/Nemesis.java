@@ -132,7 +132,7 @@ final class Nemesis {
     }
 
     private void partition(long durationMillis) {
-        List<SimulatedNode> side = world.nodes.stream().filter(node -> timeline.chance(0.5)).toList();
+        List<SimulatedNode> side = world.nodes.stream().filter(_ -> timeline.chance(0.5)).toList();
         boolean isOneWay = timeline.chance(0.3);
         timeline.log("the network is cut " + (isOneWay ? "one way " : "") + "around " + side);
         for (SimulatedNode from : side) {

@@ -108,7 +108,7 @@ final class NodeProcess {
                 new Expiry()));
         if (world.hasObjects()) {
             jobs.add(new PinReleaseJob(new PinReleaseJob.Locked(directory, node::signer, this::maybeCrash),
-                    new ReleaseSender(view, peers, releases, Runnable::run), () -> false, now -> false, node));
+                    new ReleaseSender(view, peers, releases, Runnable::run), () -> false, _ -> false, node));
             jobs.add(new PinDeletionJob(released, disk::forget));
             jobs.add(new PinCollectorJob(view, peers, crashable(PinOwners.class, disk.chunks.owners()), releases,
                     heal::pollMissedRelease));
@@ -239,7 +239,7 @@ final class NodeProcess {
         Duration wait;
         try {
             wait = job.step(node.instant());
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             wait = Duration.ofSeconds(1);  // JobRunner would log the failure and retry
         }
         long pause = wait.isZero() ? 1

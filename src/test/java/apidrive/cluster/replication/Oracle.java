@@ -367,7 +367,7 @@ final class Oracle {
         }
         Map<SimulatedNode, InventoryEntry> rows = new HashMap<>();
         for (SimulatedNode node : world.members()) {
-            node.disk.chunks.find(List.of(id), node.instant()).stream().filter(held -> !node.disk.damaged.contains(id))
+            node.disk.chunks.find(List.of(id), node.instant()).stream().filter(_ -> !node.disk.damaged.contains(id))
                     .forEach(held -> rows.put(node, held));
         }
         boolean isPromised = isPromised(history);
@@ -455,7 +455,7 @@ final class Oracle {
     }
 
     private ChunkHistory history(Chunk chunk) {
-        return histories.computeIfAbsent(chunk.id(), id -> new ChunkHistory(chunk));
+        return histories.computeIfAbsent(chunk.id(), _ -> new ChunkHistory(chunk));
     }
 
     static String name(ChunkId id) {

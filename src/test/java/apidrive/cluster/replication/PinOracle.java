@@ -220,7 +220,7 @@ final class PinOracle {
     Map<Chunk, Boolean> expected() {
         Map<Chunk, List<ObjectHistory>> having = new LinkedHashMap<>();
         histories.values().forEach(history -> history.chunks.forEach(chunk ->
-                having.computeIfAbsent(chunk, one -> new ArrayList<>()).add(history)));
+                having.computeIfAbsent(chunk, _ -> new ArrayList<>()).add(history)));
         Map<Chunk, Boolean> expected = new LinkedHashMap<>();
         having.forEach((chunk, some) -> {
             if (some.stream().anyMatch(this::isKept)) {

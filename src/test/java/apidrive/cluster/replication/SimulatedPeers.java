@@ -97,7 +97,7 @@ final class SimulatedPeers implements ReplicaStores {
         if (target.answers() && Duration.between(sent, world.timeline.time()).toMillis() <= 2 * MAX_DELAY) {
             try {
                 serve(target, route);
-            } catch (ProblemException | Crash e) {
+            } catch (ProblemException | Crash _) {
                 world.timeline.log(target + " did " + route + " late, and failed");
             }
         }

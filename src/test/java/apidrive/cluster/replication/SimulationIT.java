@@ -71,7 +71,7 @@ class SimulationIT {
     @Test
     void the_same_seed_gives_the_same_run() {
         for (long seed = 1; seed <= Rounds.of(2, 5); seed++) {
-            assertThat(Simulation.run(seed, null).hash()).isEqualTo(Simulation.run(seed, event -> { }).hash());
+            assertThat(Simulation.run(seed, null).hash()).isEqualTo(Simulation.run(seed, _ -> { }).hash());
         }
     }
 }

@@ -29,7 +29,7 @@ class OutgoingHttpTest {
     @Test
     void forgets_hosts_to_which_it_has_no_connection() throws IOException {
         PoolingHttpClientConnectionManager pool =
-                OutgoingHttp.connections(2).setDnsResolver(OutgoingHttp.checked(host -> {
+                OutgoingHttp.connections(2).setDnsResolver(OutgoingHttp.checked(_ -> {
                     throw new IllegalStateException("not allowed");
                 })).build();
 
@@ -100,7 +100,7 @@ class OutgoingHttpTest {
                     socket.getOutputStream().write(answer.getBytes(US_ASCII));
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // A client that refuses the answer resets the connection.
         }
     }

@@ -60,11 +60,11 @@ class PeerAddressTest {
         InetAddress publicAddress = InetAddress.getByName("93.184.216.34");
         InetAddress privateAddress = InetAddress.getByName("10.0.0.7");
 
-        assertThat(new PeerAddress(false, host -> new InetAddress[] {publicAddress}).resolve("both.example"))
+        assertThat(new PeerAddress(false, _ -> new InetAddress[] {publicAddress}).resolve("both.example"))
                 .containsExactly(publicAddress);
-        assertRefused(() -> new PeerAddress(false, host -> new InetAddress[] {publicAddress, privateAddress})
+        assertRefused(() -> new PeerAddress(false, _ -> new InetAddress[] {publicAddress, privateAddress})
                 .resolve("both.example"));
-        assertThat(new PeerAddress(true, host -> new InetAddress[] {publicAddress, privateAddress})
+        assertThat(new PeerAddress(true, _ -> new InetAddress[] {publicAddress, privateAddress})
                 .resolve("both.example")).hasSize(2);
     }
 

@@ -285,7 +285,7 @@ class PeerClientTest {
     @Test
     void tls_verifies_the_name_of_the_url_not_the_address() throws Exception {
         SSLContext tls = TestTls.selfSigned("node.example");
-        PeerAddress everywhere = new PeerAddress(true, host -> new InetAddress[] {InetAddress.getLoopbackAddress()});
+        PeerAddress everywhere = new PeerAddress(true, _ -> new InetAddress[] {InetAddress.getLoopbackAddress()});
         URI server = server(tls.getServerSocketFactory().createServerSocket(0, 10, InetAddress.getLoopbackAddress()),
                 (request, out) -> out.write((OK + "Content-Length: 2\r\n\r\nhi").getBytes(US_ASCII)));
         PeerClient client = client(open(), everywhere, tls);
@@ -307,7 +307,7 @@ class PeerClientTest {
         PeerClient client = client(open(), new PeerAddress(true, host -> {
             try {
                 answered.await();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
             throw new java.net.UnknownHostException(host);
@@ -330,7 +330,7 @@ class PeerClientTest {
                 read(one.getInputStream());
                 received.complete(null);
                 closed.complete(one.getInputStream().read() < 0);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 closed.complete(true);
             }
         });
@@ -416,7 +416,7 @@ class PeerClientTest {
         Thread thread = new Thread(() -> {
             try {
                 task.call();
-            } catch (Exception e) {
+            } catch (Exception _) {
                 return;  // the test ended, or the client disconnected
             }
         });

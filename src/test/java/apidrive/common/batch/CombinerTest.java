@@ -81,7 +81,7 @@ class CombinerTest {
     void a_transaction_that_fails_gives_way_to_the_next() {
         Combiner<String> combiner = new Combiner<>(10, Duration.ofHours(1), 1);
 
-        assertThatThrownBy(() -> combiner.run("key", "a", 1, batch -> {
+        assertThatThrownBy(() -> combiner.run("key", "a", 1, _ -> {
             throw new IllegalStateException("no connection");
         })).hasMessage("no connection");
         combiner.run("key", "b", 1, batch -> batches.add(batch.get()));

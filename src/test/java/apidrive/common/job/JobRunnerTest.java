@@ -31,7 +31,7 @@ class JobRunnerTest {
     @Test
     void runs_steps_without_a_pause_while_work_remains() {
         AtomicInteger left = new AtomicInteger(1_000);
-        runner.start(job("busy", now -> left.decrementAndGet() > 0 ? Duration.ZERO : NEVER));
+        runner.start(job("busy", _ -> left.decrementAndGet() > 0 ? Duration.ZERO : NEVER));
 
         Awaitility.await().until(() -> left.get() == 0);
         Awaitility.await().untilAsserted(() -> assertThat(status("busy").steps()).isEqualTo(1_000));
@@ -42,7 +42,7 @@ class JobRunnerTest {
     @Test
     void reports_and_retries_a_step_that_throws() {
         AtomicBoolean broken = new AtomicBoolean(true);
-        runner.start(job("shaky", now -> {
+        runner.start(job("shaky", _ -> {
             if (broken.get()) {
                 throw new IllegalStateException("not today");
             }
@@ -60,7 +60,7 @@ class JobRunnerTest {
     @Test
     void reports_the_progress_of_the_last_step() {
         Progress half = new Progress(5, 10, "things");
-        runner.start(new TestJob("long", now -> NEVER, Optional.of(half)));
+        runner.start(new TestJob("long", _ -> NEVER, Optional.of(half)));
 
         Awaitility.await().untilAsserted(() -> assertThat(status("long").steps()).isEqualTo(1));
         assertThat(status("long").progress()).contains(half);
@@ -69,7 +69,7 @@ class JobRunnerTest {
     @Test
     void an_error_of_the_virtual_machine_does_not_end_a_job() {
         AtomicInteger runs = new AtomicInteger();
-        runner.start(job("hit", now -> {
+        runner.start(job("hit", _ -> {
             if (runs.incrementAndGet() == 1) {
                 throw new StackOverflowError("deep");
             }
@@ -82,11 +82,11 @@ class JobRunnerTest {
     @Test
     void one_slow_job_does_not_hold_up_another() throws Exception {
         CountDownLatch release = new CountDownLatch(1);
-        runner.start(job("slow", now -> {
+        runner.start(job("slow", _ -> {
             hold(release);
             return NEVER;
         }));
-        runner.start(job("quick", now -> NEVER));
+        runner.start(job("quick", _ -> NEVER));
 
         Awaitility.await().untilAsserted(() -> assertThat(status("quick").steps()).isEqualTo(1));
         assertThat(status("slow").steps()).isZero();
@@ -98,7 +98,7 @@ class JobRunnerTest {
         CountDownLatch running = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         AtomicInteger ended = new AtomicInteger();
-        runner.start(job("long", now -> {
+        runner.start(job("long", _ -> {
             running.countDown();
             hold(release);
             ended.incrementAndGet();
@@ -120,7 +120,7 @@ class JobRunnerTest {
         AtomicInteger concurrent = new AtomicInteger();
         AtomicInteger maxConcurrent = new AtomicInteger();
         CountDownLatch release = new CountDownLatch(1);
-        runner.start(job("told", now -> {
+        runner.start(job("told", _ -> {
             maxConcurrent.accumulateAndGet(concurrent.incrementAndGet(), Math::max);
             if (runs.incrementAndGet() == 1) {
                 hold(release);
@@ -146,7 +146,7 @@ class JobRunnerTest {
     @Test
     void requests_during_a_step_start_one_more_step() {
         CountDownLatch release = new CountDownLatch(1);
-        runner.start(job("told", now -> {
+        runner.start(job("told", _ -> {
             hold(release);
             return NEVER;
         }));
@@ -163,7 +163,7 @@ class JobRunnerTest {
     @Test
     void a_job_of_an_idle_node_sleeps_until_the_next_change() {
         becomeIdle();
-        runner.start(new Sleeper(job("poll", now -> Duration.ofMillis(1))));
+        runner.start(new Sleeper(job("poll", _ -> Duration.ofMillis(1))));
         Awaitility.await().until(() -> status("poll").nextRun().equals(Optional.of(NOON.plus(Activity.SLEEP))));
 
         activity.recordChange();
@@ -176,8 +176,8 @@ class JobRunnerTest {
     void an_idle_node_delays_neither_remaining_work_nor_other_jobs() {
         becomeIdle();
         AtomicInteger left = new AtomicInteger(10);
-        runner.start(new Sleeper(job("busy", now -> left.decrementAndGet() > 0 ? Duration.ZERO : NEVER)));
-        runner.start(job("timer", now -> Duration.ofMillis(1)));
+        runner.start(new Sleeper(job("busy", _ -> left.decrementAndGet() > 0 ? Duration.ZERO : NEVER)));
+        runner.start(job("timer", _ -> Duration.ofMillis(1)));
 
         awaitIdle("busy");
         Awaitility.await().until(() -> status("timer").steps() > 10);

@@ -37,7 +37,7 @@ class MailerTest {
         try (Socket socket = server.accept()) {
             socket.getOutputStream().write(greeting.getBytes(US_ASCII));
             socket.getInputStream().readAllBytes();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // A client that refuses the greeting resets the connection.
         }
     }

@@ -43,7 +43,7 @@ class HostsTest {
 
     @Test
     void peers_need_canonical_addresses() {
-        PeerAddress peers = new PeerAddress(true, host -> new InetAddress[] {InetAddress.getLoopbackAddress()});
+        PeerAddress peers = new PeerAddress(true, _ -> new InetAddress[] {InetAddress.getLoopbackAddress()});
 
         assertOnlyCanonical(PeerFailure.class, host -> peers.parse("http://" + host));
         assertOnlyCanonical(PeerFailure.class, peers::resolve);

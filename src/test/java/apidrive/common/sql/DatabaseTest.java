@@ -35,7 +35,7 @@ class DatabaseTest {
     @Test
     void reports_each_committed_write_once() {
         database.update(INSERT);
-        database.first(INSERT + " RETURNING number", row -> true);
+        database.first(INSERT + " RETURNING number", _ -> true);
         database.run(connection -> {
             Sql.run(connection, INSERT);
             Sql.run(connection, SELECT);
@@ -46,20 +46,20 @@ class DatabaseTest {
 
     @Test
     void work_beyond_its_time_limit_is_rolled_back() {
-        assertThatThrownBy(() -> database.run(connection -> TimeLimit.run(connection, Duration.ofMillis(50), same -> {
+        assertThatThrownBy(() -> database.run(connection -> TimeLimit.run(connection, Duration.ofMillis(50), _ -> {
             Sql.run(connection, "INSERT INTO note SELECT 25 FROM pg_sleep(0.06)");
             return Sql.run(connection, SELECT);
         }))).matches(thrown -> thrown instanceof SqlFailure failure && failure.is(SqlFailure.QUERY_CANCELED));
 
-        assertThat(database.rows(SELECT + " WHERE number = 25", row -> true)).isEmpty();
+        assertThat(database.rows(SELECT + " WHERE number = 25", _ -> true)).isEmpty();
     }
 
     @Test
     void a_statement_without_caching_leaves_no_plan_in_the_server() {
         database.run(connection -> {
             for (int i = 0; i < 10; i++) {
-                Sql.each(connection, "SELECT 'cached'", row -> { });
-                Sql.eachWithoutCaching(connection, "SELECT 'not cached'", row -> { });
+                Sql.each(connection, "SELECT 'cached'", _ -> { });
+                Sql.eachWithoutCaching(connection, "SELECT 'not cached'", _ -> { });
             }
 
             assertThat(Sql.rows(connection, "SELECT statement FROM pg_prepared_statements", row -> row.getString(1)))
@@ -69,10 +69,10 @@ class DatabaseTest {
 
     @Test
     void reports_no_write_unless_the_last_transaction_has_committed_one() {
-        database.rows(SELECT, row -> true);
+        database.rows(SELECT, _ -> true);
         database.update("DELETE FROM note WHERE number = 2");
         database.autocommit(connection -> Sql.run(connection, INSERT) + Sql.run(connection, SELECT));
-        database.run(connection -> new Database(server.runner()).update(INSERT));
+        database.run(_ -> new Database(server.runner()).update(INSERT));
         assertThatThrownBy(() -> database.run(connection -> {
             Sql.run(connection, INSERT);
             Sql.run(connection, "SELECT 1 / 0");

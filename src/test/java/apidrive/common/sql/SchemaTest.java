@@ -166,7 +166,7 @@ class SchemaTest {
         ExecutorService nodes = Executors.newFixedThreadPool(4);
         CountDownLatch start = new CountDownLatch(1);
         List<Future<?>> migrations = java.util.stream.IntStream.range(0, 4).<Future<?>>mapToObj(
-                node -> nodes.submit(() -> {
+                _ -> nodes.submit(() -> {
                     start.await();
                     Migrations.of(Schema.NODE).migrate(database.owner(), database.runner());
                     return null;

@@ -93,7 +93,7 @@ class TreeTest {
             requested.add(digest);
             return tree.chunks().get(digest);
         });
-        walk.forEachRemaining(leaf -> { });
+        walk.forEachRemaining(_ -> { });
 
         assertThat(requested).hasSize(2).doesNotHaveDuplicates();
     }
@@ -190,21 +190,21 @@ class TreeTest {
             byte[] children = ByteBuffer.allocate(96).put(Digest.of(wrong).bytes()).put(root.child(1).bytes())
                     .put(root.child(2).bytes()).array();
             TreeNode forged = TreeNode.decodeRoot(SHAPE, TreeNode.encodeRoot(SHAPE, 108, DIGESTS, children));
-            assertThatThrownBy(() -> new TreeWalk(SHAPE, forged, 0, 108, digest -> wrong).next())
+            assertThatThrownBy(() -> new TreeWalk(SHAPE, forged, 0, 108, _ -> wrong).next())
                     .isInstanceOf(ProblemException.class).hasMessageContaining("belong");
         }
         assertThatThrownBy(() ->
-                new TreeWalk(SHAPE, root, 0, 108, digest -> rightNode.clone()).forEachRemaining(leaf -> { }))
+                new TreeWalk(SHAPE, root, 0, 108, _ -> rightNode.clone()).forEachRemaining(_ -> { }))
                 .isInstanceOf(ProblemException.class).hasMessageContaining("parent");
     }
 
     @Test
     void rejects_a_leaf_after_the_last_one() {
-        TreeBuilder builder = new TreeBuilder(SHAPE, node -> { });
+        TreeBuilder builder = new TreeBuilder(SHAPE, _ -> { });
         builder.leaf(Digest.of(new byte[1]), 1);
 
         assertThatThrownBy(() -> builder.leaf(Digest.of(new byte[1]), 1)).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> new TreeBuilder(SHAPE, node -> { }).leaf(Digest.of(new byte[0]), 0))
+        assertThatThrownBy(() -> new TreeBuilder(SHAPE, _ -> { }).leaf(Digest.of(new byte[0]), 0))
                 .isInstanceOf(IllegalStateException.class);
     }
 

@@ -334,7 +334,7 @@ class DumpTest {
     }
 
     private static void restore(DumpRestore restore, TestDatabase target) {
-        new Database(target.owner()).run(connection -> restore.run(connection, TestDatabase.RUNNER, bytes -> { }));
+        new Database(target.owner()).run(connection -> restore.run(connection, TestDatabase.RUNNER, _ -> { }));
     }
 
     private void write(TestDatabase from) {

@@ -38,7 +38,7 @@ public final class PlainDump {
     /** Returns the text of each entry of a dump, by its name. */
     public static Map<String, String> entries(Path file, MasterKey key) throws IOException {
         Map<String, String> texts = new LinkedHashMap<>();
-        try (ZipInputStream zip = new ZipInputStream(EncryptedFile.read(file, key, bytes -> { }))) {
+        try (ZipInputStream zip = new ZipInputStream(EncryptedFile.read(file, key, _ -> { }))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 texts.put(entry.getName(), new String(zip.readAllBytes(), UTF_8));
             }

@@ -35,7 +35,7 @@ class DeliveriesTest extends RowsOnly {
 
     private final TestReceiver receiver = new TestReceiver();
     private final Receivers receivers = new Receivers(true, KEY, directory::now, Duration.ofDays(1));
-    private final Webhooks webhooks = new Webhooks(directory, runner, caller -> true);
+    private final Webhooks webhooks = new Webhooks(directory, runner, _ -> true);
 
     @AfterEach
     void stop() {
@@ -147,7 +147,7 @@ class DeliveriesTest extends RowsOnly {
 
     @Test
     void receivers_that_never_answer_hold_up_no_other_on_their_host() {
-        IntStream.range(0, 19).forEach(number ->
+        IntStream.range(0, 19).forEach(_ ->
                 webhooks.create(receivers.draft(path("ada/"), receiver.url("/slow"), List.of(EventFilter.ALL)), ada));
         put(ada, "ada/first", 1);
         watch("ada/", EventFilter.ALL);
@@ -225,7 +225,7 @@ class DeliveriesTest extends RowsOnly {
 
     @Test
     void a_space_has_at_most_twenty_webhooks() {
-        IntStream.range(0, 20).forEach(number -> watch("ada/"));
+        IntStream.range(0, 20).forEach(_ -> watch("ada/"));
 
         assertThatThrownBy(() -> watch("ada/")).hasMessageContaining("at most 20");
         assertThat(database.texts("SELECT secret FROM directory.webhook")).noneMatch(one -> one.contains("whsec"));

@@ -165,7 +165,7 @@ class TeamworkIT {
     private void read(String actor, String path) {
         boolean isFolder = path.endsWith("/");
         send(actor, client -> client.reaches(path), client -> client.read(path),
-                model.allows(actor, path, isFolder ? "see" : "read")).filter(text -> !isFolder)
+                model.allows(actor, path, isFolder ? "see" : "read")).filter(_ -> !isFolder)
                 .ifPresent(text -> assertThat(text).as("seed %d, %s", seed, path).isEqualTo(model.entries.get(path)));
     }
 

@@ -105,7 +105,7 @@ class FairnessIT {
             Socket first = send("192.0.2.7", forged, "POST /api/peer/ping", 0, "");
             await().until(() -> !TestThreads.in("WipedDiskFilter.notice").isEmpty());
 
-            flood(5, "192.0.2.7", forged, number -> "POST /api/peer/ping", "");
+            flood(5, "192.0.2.7", forged, _ -> "POST /api/peer/ping", "");
 
             await().until(() -> hasAnyAnswer() || TestThreads.in("WipedDiskFilter.notice").size() > 1);
             assertThat(hasAnyAnswer()).isTrue();
@@ -152,10 +152,10 @@ class FairnessIT {
     void searches_wait_behind_those_of_their_own_account() throws Exception {
         String colleague = newColleague("searcher");
         try (Connection lock = lock("LOCK TABLE directory.entry")) {
-            flood(40, OFFICE, eve, number -> "GET /api/drive/search?q=a", "");
+            flood(40, OFFICE, eve, _ -> "GET /api/drive/search?q=a", "");
             await().until(() -> gate("running", "heavy") + gate("waiting", "heavy") == 40);
             double waiting = gate("waiting", "heavy");
-            flood(1, OFFICE, colleague, number -> "GET /api/drive/search?q=a", "");
+            flood(1, OFFICE, colleague, _ -> "GET /api/drive/search?q=a", "");
 
             await().until(() -> gate("running", "heavy") == 41 - waiting);
             lock.rollback();
@@ -185,7 +185,7 @@ class FairnessIT {
         ada.put(FILES + "ada/backup", TestFiles.random(300_000)).is(201);
         String credential = "Authorization: Bearer " + TestAccounts.appPassword(ada);
         try (Connection lock = lock("LOCK TABLE directory.entry")) {
-            flood(450, OFFICE, credential, number -> "GET " + FILES + "ada/backup", "");
+            flood(450, OFFICE, credential, _ -> "GET " + FILES + "ada/backup", "");
             await().until(() -> gate("running", "light") + gate("waiting", "light") == 450);
             lock.rollback();
         }
@@ -199,7 +199,7 @@ class FairnessIT {
         String credential = "Authorization: Bearer " + TestAccounts.appPassword(ada);
         String feed = "/api/drive/changes/ada";
         String route = "GET " + feed + "?wait=30&cursor=" + ada.get(feed).one("Cursor");
-        flood(200, OFFICE, credential, number -> route, "");
+        flood(200, OFFICE, credential, _ -> route, "");
         await().until(() -> TestThreads.in("ChangesHandler.await").size() > gate("places", "light"));
 
         ada.put(FILES + "ada/news", new byte[1], FROM, OFFICE).is(201);

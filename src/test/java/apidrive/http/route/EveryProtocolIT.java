@@ -151,7 +151,7 @@ class EveryProtocolIT {
         if (data.length < Chunk.MAX_BYTES) {
             return Chunk.of(data).id().toString();
         }
-        TreeBuilder tree = new TreeBuilder(TreeShape.STANDARD, node -> { });
+        TreeBuilder tree = new TreeBuilder(TreeShape.STANDARD, _ -> { });
         for (int from = 0; from < data.length; from += Chunk.MAX_BYTES) {
             byte[] leaf = Arrays.copyOfRange(data, from, Math.min(data.length, from + Chunk.MAX_BYTES));
             tree.leaf(Chunk.of(leaf).digest(), leaf.length);

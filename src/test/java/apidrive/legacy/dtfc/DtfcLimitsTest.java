@@ -206,7 +206,7 @@ class DtfcLimitsTest {
 
     /** Stores {@code data} under a root that claims another SHA-512, and returns that root. */
     private static byte[] forgedRoot(TestClient web, byte[] data, String claimed) {
-        TreeBuilder tree = new TreeBuilder(TreeShape.STANDARD, node -> { });
+        TreeBuilder tree = new TreeBuilder(TreeShape.STANDARD, _ -> { });
         for (int from = 0; from < data.length; from += Chunk.MAX_BYTES) {
             byte[] leaf = Arrays.copyOfRange(data, from, Math.min(data.length, from + Chunk.MAX_BYTES));
             store(web, leaf);

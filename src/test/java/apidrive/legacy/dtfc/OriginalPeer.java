@@ -40,7 +40,7 @@ final class OriginalPeer {
                 if (loaded.isPresent()) {
                     return loaded;
                 }
-            } catch (IOException | UncheckedIOException e) {
+            } catch (IOException | UncheckedIOException _) {
                 continue;  // try the next peer
             }
         }

@@ -171,7 +171,7 @@ final class OriginalServer implements AutoCloseable {
     private void await() {
         try {
             gate.await();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -246,7 +246,7 @@ class PeerLoadTest {
         try (TestNode node = TestNode.start(Map.of("dtfc-peer-file", list.toString()))) {
             assertThat(TestClient.of(node).get("/" + hash).status()).isIn(404, 503);
         }
-        PeerAddress strict = new PeerAddress(false, name -> new InetAddress[] {InetAddress.getLoopbackAddress()});
+        PeerAddress strict = new PeerAddress(false, _ -> new InetAddress[] {InetAddress.getLoopbackAddress()});
         try (PeerReader reader = new PeerReader(strict, PeerReader.Timeouts.DEFAULT, 1 << 20)) {
             assertThatThrownBy(() -> reader.open(URI.create("http://" + host + ":" + original.port()), hash))
                     .isInstanceOf(IOException.class).hasMessageContaining("private address");

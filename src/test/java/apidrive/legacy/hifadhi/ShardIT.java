@@ -256,7 +256,7 @@ class ShardIT {
     void other_instances_cache_a_file_that_is_read_often() {
         kalahari.store("x", "filename=popular");
 
-        IntStream.range(0, 100).forEach(read -> kalahari.get("stream/Kalahari@popular"));
+        IntStream.range(0, 100).forEach(_ -> kalahari.get("stream/Kalahari@popular"));
 
         eventually(() -> assertThat(sahara.cached()).containsExactly("Kalahari@popular"));
     }

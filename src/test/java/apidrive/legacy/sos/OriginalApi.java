@@ -34,7 +34,7 @@ final class OriginalApi {
         for (String location : locations) {
             try {
                 return post(location + "/blob/" + Sha1.of(data), data, headers).text();
-            } catch (UncheckedIOException e) {
+            } catch (UncheckedIOException _) {
                 continue;  // try the next server
             }
         }
@@ -49,7 +49,7 @@ final class OriginalApi {
                 if (answer.status() == 200) {
                     return answer;
                 }
-            } catch (UncheckedIOException e) {
+            } catch (UncheckedIOException _) {
                 continue;  // try the next server
             }
         }

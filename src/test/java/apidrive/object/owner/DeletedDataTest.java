@@ -112,7 +112,7 @@ class DeletedDataTest {
     void deleted_bytes_beyond_the_quota_stay_for_the_restore_window() {
         TestClient max = account("max", 2 * MIB);
 
-        IntStream.range(0, 12).forEach(round -> storeAndDelete(max, FILES + "max/file", MIB));
+        IntStream.range(0, 12).forEach(_ -> storeAndDelete(max, FILES + "max/file", MIB));
 
         assertThat(node.directory().number("SELECT count(*) FROM directory.pending_release "
                 + "WHERE due_at > now() + interval '1 day'")).isEqualTo(12);

@@ -84,7 +84,7 @@ class StrangersTest {
     @Test
     void removal_keeps_chunks_that_have_another_owner_or_a_pin() {
         TestClient ada = account("ada", null);
-        List<byte[]> chunks = IntStream.range(0, 5).mapToObj(i -> random(100)).toList();
+        List<byte[]> chunks = IntStream.range(0, 5).mapToObj(_ -> random(100)).toList();
         ada.put("/api/drive/chunk", chunks.get(0)).is(200);
         chunks.forEach(chunk -> eve.put("/api/drive/chunk", chunk).is(200));
         ada.put("/api/drive/chunk", chunks.get(1)).is(200);
@@ -163,7 +163,7 @@ class StrangersTest {
     void removal_keeps_what_others_stored_through_sos_and_dtfc() {
         TestClient ole = TestClient.of(node).basic(TestAccounts.appPassword(account("ole", null)));
         String blob = ole.post("/upload", "blob").document().text("id").orElseThrow();
-        IntStream.range(0, 11).forEach(i -> eve.post("/upload", "blob").is(200));
+        IntStream.range(0, 11).forEach(_ -> eve.post("/upload", "blob").is(200));
         String hash = ole.put("/dtfc/first.txt", "first").document().text("sha512").orElseThrow();
         eve.put("/dtfc/first.txt", "first").is(200);
         eve.put("/dtfc/second.txt", "second").is(200);
@@ -210,7 +210,7 @@ class StrangersTest {
     @Test
     void an_address_at_its_limit_may_store_its_chunks_again() {
         byte[] chunk = random(10);
-        IntStream.range(0, 2 * ADDRESS_SLOTS).forEach(i -> eve.put("/api/drive/chunk", chunk).is(200));
+        IntStream.range(0, 2 * ADDRESS_SLOTS).forEach(_ -> eve.put("/api/drive/chunk", chunk).is(200));
 
         assertThat(fill(eve)).isEqualTo(ADDRESS_SLOTS - 1);
         eve.put("/api/drive/chunk", chunk).is(200);
@@ -218,7 +218,7 @@ class StrangersTest {
 
     @Test
     void renewing_the_chunks_of_a_file_counts_like_storing_them() {
-        Document[] ids = IntStream.range(0, 2 * ADDRESS_SLOTS).mapToObj(i -> random(10)).map(bytes -> {
+        Document[] ids = IntStream.range(0, 2 * ADDRESS_SLOTS).mapToObj(_ -> random(10)).map(bytes -> {
             root.put("/api/drive/object", bytes).is(201);
             return new Document().with("Id", Chunk.of(bytes).id());
         }).toArray(Document[]::new);
@@ -310,7 +310,7 @@ class StrangersTest {
         create(eve, ADDRESS_SLOTS * SLOT).is(507);
         eve.put("/api/drive/object", random((ADDRESS_SLOTS - 1) * SLOT)).is(201);
 
-        assertThat(IntStream.range(0, SLOT / FILE_OVERHEAD).map(i -> create(eve, 100).status()))
+        assertThat(IntStream.range(0, SLOT / FILE_OVERHEAD).map(_ -> create(eve, 100).status()))
                 .startsWith(201).endsWith(507);
     }
 
@@ -318,7 +318,7 @@ class StrangersTest {
     void refused_parts_of_an_upload_count_because_their_chunks_stay() {
         String upload = create(eve, 5 * SLOT).is(201).header("Location");
         String wrong = "sha1 " + Base64.getEncoder().encodeToString(new byte[20]);
-        IntStream.range(0, 2).forEach(i -> append(upload, 5 * SLOT, wrong).is(460));
+        IntStream.range(0, 2).forEach(_ -> append(upload, 5 * SLOT, wrong).is(460));
 
         append(upload, 5 * SLOT, null).is(204);
 
@@ -420,7 +420,7 @@ class StrangersTest {
     /** Sends twice as many small chunks as an address may store; returns how many were stored. */
     static long fill(TestClient client) {
         return succeeded(client.postBson("/api/drive/batch/store", IntStream.range(0, 2 * ADDRESS_SLOTS)
-                .mapToObj(i -> new Document().with("Data", random(8))).toArray(Document[]::new)));
+                .mapToObj(_ -> new Document().with("Data", random(8))).toArray(Document[]::new)));
     }
 
     private static long succeeded(Reply batch) {

@@ -83,7 +83,7 @@ class ReadAheadTest {
         Chunk other = chunks.get(1);
         Map<ChunkId, GetResult> answer = Map.of(chunks.get(0).id(),
                 GetResult.found(new StoredChunk(other, 3, Instant.MAX, false)));
-        ReadAhead mistaken = new ReadAhead(ids -> answer, all(), MAX_AHEAD, scheduled::add);
+        ReadAhead mistaken = new ReadAhead(_ -> answer, all(), MAX_AHEAD, scheduled::add);
 
         assertThatThrownBy(mistaken::next).hasMessageContaining(chunks.get(0).id().toString());
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class UploadTableTest {
-    private static final Database.Step NO_CHECK = connection -> { };
+    private static final Database.Step NO_CHECK = _ -> { };
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Label LABEL = Label.of("image/png", "a b.png");
@@ -73,7 +73,7 @@ class UploadTableTest {
         UUID pin = new UUID(4, 4);
         uploads.create(digest(4), pinned(pin, NOON.plusSeconds(20)), NO_CHECK);
         UploadTable.Claim claim = uploads.claim(digest(4), 0, NOON);
-        uploads.finish(claim, claim.row().upload(), object(1, LABEL), NOON, any -> { });
+        uploads.finish(claim, claim.row().upload(), object(1, LABEL), NOON, _ -> { });
 
         uploads.delete(digest(4), NOON);
         assertThat(database.texts("SELECT pin::text FROM directory.object_pin")).containsExactly(pin.toString());
@@ -102,7 +102,7 @@ class UploadTableTest {
         assertThat(problem(() -> uploads.save(first, further, ObjectChunker.State.EMPTY, NO_CHECK)))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(problem(() -> uploads.requireCurrent(first))).isEqualTo(Problem.UPLOAD_LOCKED);
-        assertThat(problem(() -> uploads.finish(first, further, object(1, LABEL), NOON, any -> { })))
+        assertThat(problem(() -> uploads.finish(first, further, object(1, LABEL), NOON, _ -> { })))
                 .isEqualTo(Problem.UPLOAD_LOCKED);
         assertThat(database.number("SELECT count(*) FROM directory.object_pin")).as("objects").isZero();
         uploads.release(first);

@@ -47,7 +47,7 @@ class CloudHttpIT {
             UUID key = UUID.randomUUID();
             for (ByteStore store : List.of(bucket(server), webDav(server))) {
                 Stream.<Runnable>of(() -> store.put(key, new byte[1]), () -> store.get(key), () -> store.delete(key),
-                        () -> store.list(page -> { }), store::usage).forEach(call -> assertUnavailable(call, ""));
+                        () -> store.list(_ -> { }), store::usage).forEach(call -> assertUnavailable(call, ""));
             }
             assertThat(elsewhere.calls()).isZero();
         }
@@ -132,7 +132,7 @@ class CloudHttpIT {
         "<!DOCTYPE a [<!ENTITY b 'c'>]><ListBucketResult>&b;</ListBucketResult>"})
     void refuses_a_listing_that_is_incomplete_endless_or_has_entities(String xml) {
         try (TestServer server = new TestServer(call -> call.answer(200, "application/xml", xml.getBytes(UTF_8)))) {
-            assertUnavailable(() -> bucket(server).list(page -> { }), "");
+            assertUnavailable(() -> bucket(server).list(_ -> { }), "");
         }
     }
 
@@ -142,7 +142,7 @@ class CloudHttpIT {
         String xml = IntStream.range(0, 2_000).mapToObj(markup::formatted)
                 .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"));
         try (TestServer server = new TestServer(call -> call.answer(200, "application/xml", xml.getBytes(UTF_8)))) {
-            assertUnavailable(() -> bucket(server).list(page -> { }), "");
+            assertUnavailable(() -> bucket(server).list(_ -> { }), "");
         }
     }
 

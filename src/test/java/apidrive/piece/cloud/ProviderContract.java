@@ -128,7 +128,7 @@ abstract class ProviderContract<P extends TestProvider> extends ByteStoreContrac
         for (int round = 1; round <= 2; round++) {
             provider.expireAccessTokens();
 
-            concurrently(8, any -> (int) store.usage().used());
+            concurrently(8, _ -> (int) store.usage().used());
 
             assertThat(account.refreshes).hasValue(round);
         }

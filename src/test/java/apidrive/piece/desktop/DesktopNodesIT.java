@@ -76,9 +76,9 @@ class DesktopNodesIT {
     void a_relayed_command_needs_the_signature_of_the_directory_in_its_epoch() {
         NodeKey key = NodeKey.generate(new SecureRandom());
         DirectorySigner directory = new DirectorySigner(key, 2);
-        PeerRoute route = new DesktopRelay(new Desktops(id -> Optional.empty(), (id, usage) -> { },
+        PeerRoute route = new DesktopRelay(new Desktops(_ -> Optional.empty(), (id, usage) -> { },
                 Optional::empty),
-                null, null, () -> directory, store -> "ada").route();
+                null, null, () -> directory, _ -> "ada").route();
         byte[] changed = call(directory);
         changed[DirectorySignature.BYTES]++;
 

@@ -230,7 +230,7 @@ class DesktopProtocolIT {
 
         assertFails(refusePut(wire, "0004000000000000 0004000000000000"), STORE_FULL);
         assertFails(refusePut(wire, "0004000000000000 ff03000000000000"), STORE_UNAVAILABLE);
-        assertThat(store.list(page -> { })).isFalse();
+        assertThat(store.list(_ -> { })).isFalse();
     }
 
     @Test

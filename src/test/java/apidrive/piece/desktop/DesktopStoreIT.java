@@ -224,7 +224,7 @@ class DesktopStoreIT extends ByteStoreContract {
 
     @Test
     void ends_the_list_of_a_member_that_repeats_a_page() throws IOException {
-        Desktops members = new Desktops(id -> Optional.empty(), (id, usage) -> { }, Optional::empty);
+        Desktops members = new Desktops(_ -> Optional.empty(), (id, usage) -> { }, Optional::empty);
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Wire wire = Wire.connect(port.getLocalPort()); Socket accepted = port.accept()) {
             Handshake handshake =

@@ -24,6 +24,6 @@ class HandshakeLimitTest {
     }
 
     private boolean beginsTwentyAtOnce(InetAddress address) {
-        return IntStream.range(0, 20).allMatch(number -> limit.awaitTls(address, Duration.ZERO));
+        return IntStream.range(0, 20).allMatch(_ -> limit.awaitTls(address, Duration.ZERO));
     }
 }

@@ -22,7 +22,7 @@ final class TlsTerminator implements AutoCloseable {
                     new Thread(() -> copy(outer, inner)).start();
                     new Thread(() -> copy(inner, outer)).start();
                 }
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // the port is closed
             }
         }).start();
@@ -40,7 +40,7 @@ final class TlsTerminator implements AutoCloseable {
     private static void copy(Socket from, Socket to) {
         try (from; to) {
             from.getInputStream().transferTo(to.getOutputStream());
-        } catch (IOException e) {
+        } catch (IOException _) {
             // one side has closed its connection
         }
     }

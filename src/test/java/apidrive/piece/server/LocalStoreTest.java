@@ -95,7 +95,7 @@ class LocalStoreTest extends ByteStoreContract {
 
     @Test
     void concurrent_wars_use_the_last_slot_and_no_more() {
-        List<CompletableFuture<Boolean>> puts = IntStream.range(0, 12).mapToObj(number ->
+        List<CompletableFuture<Boolean>> puts = IntStream.range(0, 12).mapToObj(_ ->
                 CompletableFuture.runAsync(() -> store(10).put(UUID.randomUUID(), bytes(2 * Chunk.MAX_BYTES)),
                         task -> new Thread(task).start()).handle((done, failure) -> failure == null)).toList();
 

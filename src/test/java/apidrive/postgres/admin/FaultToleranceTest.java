@@ -53,13 +53,13 @@ class FaultToleranceTest {
         Map<String, GroupStatus> faults = Map.of(
                 "away", new GroupStatus(HEALTHY.view(), HEALTHY.lags(), node -> !node.equals(node(3))),
                 "streams in an earlier epoch", new GroupStatus(HEALTHY.view(),
-                        atWork(roster(3, FULL, PRIMARY, STANDBY, STANDBY)).lags(), node -> true),
+                        atWork(roster(3, FULL, PRIMARY, STANDBY, STANDBY)).lags(), _ -> true),
                 "does not vote", new GroupStatus(new View(THREE, twoVoters, true, Set.of()), HEALTHY.lags(),
-                        node -> true),
+                        _ -> true),
                 "has a closed port", new GroupStatus(new View(THREE, HEALTHY.view().voters(), true, twoVoters),
-                        HEALTHY.lags(), node -> true),
+                        HEALTHY.lags(), _ -> true),
                 "no majority", new GroupStatus(new View(THREE, HEALTHY.view().voters(), false, Set.of()),
-                        HEALTHY.lags(), node -> true),
+                        HEALTHY.lags(), _ -> true),
                 "is cloned", atWork(roster(4, FULL, PRIMARY, STANDBY, NONE)),
                 "lacks early commits", atWork(roster(4, PARTIAL, PRIMARY, STANDBY, STANDBY)));
 

@@ -31,7 +31,7 @@ class GroupStatusTest {
                 Optional.empty(), List.of());
 
         GroupStatus status =
-                GroupStatus.of(new View(roster, Set.of(), true, Set.of()), Map.of(), node -> Optional.empty());
+                GroupStatus.of(new View(roster, Set.of(), true, Set.of()), Map.of(), _ -> Optional.empty());
 
         assertThat(status.listed()).containsExactly(primary, replacement);
         assertThat(status.part(replacement)).isEqualTo(GroupStatus.Part.JOINING);

@@ -33,7 +33,7 @@ class SwitchResourceTest {
 
     @Test
     void proposes_until_it_is_recorded_and_waits_until_the_new_primary_works() {
-        GroupStatus elected = new GroupStatus(atWork(AFTER).view(), Map.of(), node -> true);
+        GroupStatus elected = new GroupStatus(atWork(AFTER).view(), Map.of(), _ -> true);
 
         assertThat(switchTo(3, atWork(BEFORE), atWork(BEFORE), atWork(ASKED), elected, atWork(AFTER)))
                 .isEqualTo(AFTER);

@@ -43,8 +43,8 @@ final class TestRoster {
     /** Returns a status in which all servers answer and vote, and all standbys stream. */
     static GroupStatus atWork(Roster roster) {
         Map<String, Long> lags = roster.recordedStandbys().stream()
-                .collect(Collectors.toMap(server -> server.standbyName(roster.epoch()), server -> 0L));
+                .collect(Collectors.toMap(server -> server.standbyName(roster.epoch()), _ -> 0L));
         return new GroupStatus(new View(roster, roster.servers().stream().map(Server::id).collect(Collectors.toSet()),
-                true, Set.of()), lags, node -> true);
+                true, Set.of()), lags, _ -> true);
     }
 }

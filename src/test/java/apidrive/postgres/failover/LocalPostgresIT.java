@@ -93,7 +93,7 @@ class LocalPostgresIT {
 
         long report = second.report(open);
         await().until(() -> ((LocalServer.Primary) first.local.observe(open)).position() > report
-                && first.database().first(WAITING, row -> true).isPresent());
+                && first.database().first(WAITING, _ -> true).isPresent());
         second.local.promote(record(2, second, first, Roster.Protection.FULL).roster());
         first.restart(open);
 

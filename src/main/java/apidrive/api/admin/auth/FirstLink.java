@@ -62,7 +62,7 @@ public final class FirstLink implements Job {
     }
 
     private Optional<String> createOnce(Connection connection, Instant now) throws SQLException {
-        Sql.first(connection, LOCK, row -> true);
+        Sql.first(connection, LOCK, _ -> true);
         return Sql.exists(connection, WAS_MADE, ACTOR.name()) ? Optional.empty()
                 : Optional.of(AdminLink.create(connection, url, ACTOR.name(), ACTOR, now.plus(AdminLink.LIFETIME)));
     }

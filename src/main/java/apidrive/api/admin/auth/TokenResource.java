@@ -73,7 +73,7 @@ public final class TokenResource {
             case BACKUP -> Credential.Draft.backupToken(fields.required("Name"));
             default -> throw MALFORMED.because("Kind must be " + TOKEN + ", " + WRITER + " or " + BACKUP);
         };
-        TokenText token = fields.text("Token").map(text -> TokenText.parse(text).filter(known -> kind.equals(WRITER))
+        TokenText token = fields.text("Token").map(text -> TokenText.parse(text).filter(_ -> kind.equals(WRITER))
                 .orElseThrow(() ->
                         MALFORMED.because("Token must be a token of another drive, and Kind must be writer")))
                 .orElseGet(TokenText::random);

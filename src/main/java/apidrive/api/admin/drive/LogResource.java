@@ -70,7 +70,7 @@ public final class LogResource {
         Slice<LogSearch.Match> found =
                 log.find(filter(url), text(url, "after"), PageLimit.ofAnswer(QueryParameters.limit(limit)));
         LogActors actors =
-                LogActors.of(database, found.items().stream().map(LogSearch.Match::change).toList(), actor -> true);
+                LogActors.of(database, found.items().stream().map(LogSearch.Match::change).toList(), _ -> true);
         return new Document().with("Entries", found.items().stream().map(match -> describe(match, actors)).toList())
                 .with("Next", found.next().orElse(null));
     }

@@ -39,7 +39,7 @@ public final class PolicyResource {
     @PUT
     @Consumes(Format.JSON_TYPE)
     public Document change(Document body, @Context HttpServletRequest request) {
-        policy.change(changes(body), AccessFilter.actor(request), connection -> null);
+        policy.change(changes(body), AccessFilter.actor(request), _ -> null);
         return policy();
     }
 

@@ -119,7 +119,7 @@ public final class ObjectAdminResource {
 
     /** Returns the number of leaves, plus one for the root. */
     private static long chunks(StoredObject object) {
-        return (object.size() + Chunk.MAX_BYTES - 1) / Chunk.MAX_BYTES + 1;
+        return Math.ceilDiv(object.size(), Chunk.MAX_BYTES) + 1;
     }
 
     private static List<String> describe(Set<NodeId> servers) {

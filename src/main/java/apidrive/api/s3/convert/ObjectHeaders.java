@@ -85,7 +85,7 @@ public final class ObjectHeaders {
 
     /** The id of a version for a header; empty in a bucket that never had versioning. */
     public static Optional<String> versionId(KeyVersion version) {
-        return Optional.of(version.id()).filter(id -> version.bucket().versioning() != Bucket.Versioning.NEVER);
+        return Optional.of(version.id()).filter(_ -> version.bucket().versioning() != Bucket.Versioning.NEVER);
     }
 
     /** The time of a version, with the precision of HTTP dates. */

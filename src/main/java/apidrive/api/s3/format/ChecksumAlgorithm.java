@@ -61,7 +61,7 @@ public enum ChecksumAlgorithm {
     public byte[] decode(String value) {
         try {
             return Base64.getDecoder().decode(value);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw S3Error.BAD_DIGEST.because("The value of " + header() + " is not Base64.");
         }
     }

@@ -111,7 +111,7 @@ public enum Operation {
     Operation(String method, String target, String... parameters) {
         this.method = method;
         this.target = target;
-        this.subresource = Stream.of(target.split("[? ]")).skip(1).findFirst().filter(any -> target.contains("?"));
+        this.subresource = Stream.of(target.split("[? ]")).skip(1).findFirst().filter(_ -> target.contains("?"));
         this.parameters = Set.of(parameters);
     }
 

@@ -57,9 +57,9 @@ public record PostPolicy(Instant expiration, List<Condition> conditions, long mi
                 }
             }
             return new PostPolicy(Instant.parse(policy.text("expiration").orElse("")), conditions, min, max);
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             throw invalid("Its expiration must be a time such as 2030-01-01T12:00:00Z.");
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw invalid("It is not Base64.");
         }
     }
@@ -113,7 +113,7 @@ public record PostPolicy(Instant expiration, List<Condition> conditions, long mi
         try {
             return Optional.of(Long.parseLong(digits)).filter(size -> size >= 0)
                     .orElseThrow(NumberFormatException::new);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw invalid("The bounds of content-length-range are numbers of bytes.");
         }
     }

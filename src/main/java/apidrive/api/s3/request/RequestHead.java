@@ -61,7 +61,7 @@ public record RequestHead(String method, S3Address address, Map<String, String> 
         try {
             String date = text.substring(text.indexOf(',') + 1).strip().replace("UTC", "GMT");
             return Optional.of(DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from));
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return Optional.empty();
         }
     }

@@ -74,7 +74,7 @@ public final class Signatures {
         } catch (S3Failure asReceived) {
             try {
                 return checkExactly(head.withOtherCaseOfCharset().orElseThrow(() -> asReceived));
-            } catch (S3Failure e) {
+            } catch (S3Failure _) {
                 throw asReceived;
             }
         }
@@ -125,7 +125,7 @@ public final class Signatures {
         requireUnexpired(start, start.plusSeconds(seconds(required(query, "X-Amz-Expires"))));
         String signed = required(query, "X-Amz-SignedHeaders");
         String payload = head.header(SignatureV4.PAYLOAD_HEADER)
-                .filter(value -> signed.contains(SignatureV4.PAYLOAD_HEADER))
+                .filter(_ -> signed.contains(SignatureV4.PAYLOAD_HEADER))
                 .orElse(query.getOrDefault("X-Amz-Content-Sha256", SignatureV4.UNSIGNED_PAYLOAD));
         SignatureV4 signature = new SignatureV4(query.get("X-Amz-Credential"), TIME.format(start), this::key);
         signature.checkRequest(head, signed, payload, required(query, "X-Amz-Signature"));
@@ -174,7 +174,7 @@ public final class Signatures {
     private static Instant time(String text) {
         try {
             return TIME.parse(text, Instant::from);
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return RequestHead.date(text).filter(Instant.EPOCH::isBefore)
                     .orElseThrow(() -> FORBIDDEN.because("the request needs a valid Date or X-Amz-Date"));
         }

@@ -56,11 +56,11 @@ public record ActivityRoutes(Database database) implements SyncRoutes {
             RequestScope.admission(call.http()).moveTo(RequestClass.HEAVY);
         }
         List<TreeActivity.Item> items = new TreeActivity(database, request.tree())
-                .of(entry, since == 0 ? Long.MAX_VALUE : since, (int) Math.min(MAX_LIMIT, Math.max(1, limit)));
+                .of(entry, since == 0 ? Long.MAX_VALUE : since, Math.clamp(limit, 1, MAX_LIMIT));
         return items.isEmpty() ? Answer.of(304)
                 : Ocs.ok(items.stream().map(item -> describe(request, item)).toList(), call.http())
                         .with("X-Activity-First-Known", since == 0 ? items.get(0).number() : since)
-                        .with("X-Activity-Last-Given", items.get(items.size() - 1).number());
+                        .with("X-Activity-Last-Given", items.getLast().number());
     }
 
     /** The Android app fails on a missing member, and the iOS app shows only {@code subject_rich}. */
@@ -74,7 +74,7 @@ public record ActivityRoutes(Database database) implements SyncRoutes {
         RichText subject = new RichText((isOwn ? "You " : "{user} ") + deed.words()).withText("user", actor(item))
                 .withFile("file", id, path, call).withText("from", item.oldPath().orElse("")).withText("to", path);
         return new Document().with("activity_id", item.number()).with("app", "files").with("type", deed.type())
-                .with("user", item.actorName().flatMap(any -> change.actor()).map(call::knownName).orElse(""))
+                .with("user", item.actorName().flatMap(_ -> change.actor()).map(call::knownName).orElse(""))
                 .with("affecteduser", request.user()).with("subject", subject.plain())
                 .with("subject_rich", List.of(subject.template(), subject.parameters()))
                 .with("message", "").with("message_rich", List.of("", List.of()))

@@ -52,7 +52,7 @@ public record FileProperties(Database database) implements PropertySource {
                 always("oc:fileid", entry -> entry.resource().id()),
                 always("oc:size", entry -> entry.resource().size()),
                 always("oc:permissions", entry -> permissions(entry, request.tree().caller())),
-                ofFolder("oc:data-fingerprint", entry -> request.tree().dataFingerprint()),
+                ofFolder("oc:data-fingerprint", _ -> request.tree().dataFingerprint()),
                 always("oc:owner-id", entry -> request.call().knownName(entry.resource().path().space())),
                 always("oc:owner-display-name", owner),
                 ofFile(Checksums.PROPERTY, Checksums::property),

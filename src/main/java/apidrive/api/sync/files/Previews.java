@@ -50,7 +50,7 @@ public record Previews(Database database, Drives drives, Thumbnails thumbnails, 
     /** Returns the URL of a small thumbnail; empty if the entry is not likely to have one. */
     static Optional<String> url(TreeEntry entry, SyncCall call) {
         return Optional.of(call.driveUrl() + BY_ID + "?fileId=" + entry.resource().id())
-                .filter(any -> isLikely(entry));
+                .filter(_ -> isLikely(entry));
     }
 
     private static boolean isLikely(TreeEntry entry) {

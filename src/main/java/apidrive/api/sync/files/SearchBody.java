@@ -136,7 +136,7 @@ final class SearchBody {
             case "d:getcontenttype d:eq" ->
                     Optional.of(literal.equals(FOLDER_TYPE) ? Condition.IS_FOLDER : Condition.typeIs(literal));
             case "oc:favorite d:eq" -> request.tree().caller().account().map(Condition::isFavouriteOf)
-                    .filter(any -> Set.of("1", "yes", "true").contains(literal));
+                    .filter(_ -> Set.of("1", "yes", "true").contains(literal));
             default -> Optional.ofNullable(FIELDS.get(property))
                     .filter(field -> field != Field.NAME && COMPARISONS.containsKey(name))
                     .map(field -> Condition.compare(field, COMPARISONS.get(name),

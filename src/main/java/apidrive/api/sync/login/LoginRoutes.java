@@ -68,7 +68,7 @@ public record LoginRoutes(Devices devices, Credentials credentials) implements S
         call.requireMethod("DELETE");
         Authenticator.admitLimited(call.http());
         Identity identity = call.authenticator().require(call.http());
-        UUID password = identity.token().filter(id -> identity.account().isPresent())
+        UUID password = identity.token().filter(_ -> identity.account().isPresent())
                 .orElseThrow(() -> FORBIDDEN.because("this request was not sent with an app password"));
         credentials.revoke(identity.account(), password, call.authenticator().actor(identity, call.http()));
         return Ocs.ok(List.of(), call.http());

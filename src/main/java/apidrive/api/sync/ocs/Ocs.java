@@ -61,14 +61,13 @@ public final class Ocs {
     /** As in PHP, true is written as 1, and false and null as nothing. */
     private static XmlElement element(String name, Object value) {
         XmlElement element = XmlElement.of(name);
-        if (value instanceof Document document) {
-            document.members().forEach((member, inner) -> element.add(element(member, inner)));
-        } else if (value instanceof List<?> list) {
-            list.forEach(item -> element.add(element("element", item)));
-        } else if (value instanceof Boolean flag) {
-            element.withText(flag ? "1" : "");
-        } else if (value != null) {
-            element.withText(value);
+        switch (value) {
+            case null -> { }
+            case Document document ->
+                    document.members().forEach((member, inner) -> element.add(element(member, inner)));
+            case List<?> list -> list.forEach(item -> element.add(element("element", item)));
+            case Boolean flag -> element.withText(flag ? "1" : "");
+            default -> element.withText(value);
         }
         return element;
     }

@@ -84,7 +84,7 @@ final class ShareDescriptions {
 
     /** Has no {@code url}, not even an empty one: the Android app would take the share for a link. */
     private Document addRecipient(Document document, Share share) {
-        Optional<Account> recipient = share.with().filter(name -> Subjects.isAccount(share.subject()))
+        Optional<Account> recipient = share.with().filter(_ -> Subjects.isAccount(share.subject()))
                 .flatMap(this::account);
         String other = "(" + share.kind() + share.with().map(with -> ": " + with).orElse("") + ")";
         return document.with("share_type", recipient.map(ShareType::of).orElse(ShareType.GROUP).number())

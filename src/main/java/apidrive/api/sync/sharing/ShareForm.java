@@ -83,7 +83,7 @@ record ShareForm(Form body, Form query) {
                 permissions().map(bits -> Permissions.apply(bits, share.rights(), share.path())),
                 lastDay().filter(day -> !day.equals(lastDay(share))).map(day -> day.map(last -> end(last, now))),
                 text("password").filter(sent -> !(share.hasPassword() && sent.equals(SAME_PASSWORD)))
-                        .map(sent -> password()), Optional.empty(), presentation());
+                        .map(_ -> password()), Optional.empty(), presentation());
     }
 
     private Presentation.Edit presentation() {

@@ -48,7 +48,7 @@ public final class CopyFromDrive {
         Files.createDirectories(target);
         NavigableMap<String, DriveFile> all = files.listAll(source);
         all.remove("");
-        numberNamesakes(all, path -> false, notes);
+        numberNamesakes(all, _ -> false, notes);
         all.forEach((path, entry) -> addEntry(source.child(entry.name()), entry, target, path));
     }
 
@@ -118,7 +118,7 @@ public final class CopyFromDrive {
     private static void createFolder(Path path) throws IOException {
         try {
             Files.createDirectory(path);
-        } catch (FileAlreadyExistsException e) {
+        } catch (FileAlreadyExistsException _) {
             if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {  // another thread may have created it
                 throw new CommandFailure(ExitCode.INCOMPLETE,
                         path + " is not a folder, so nothing can be copied into it");

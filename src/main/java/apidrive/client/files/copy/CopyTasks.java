@@ -39,7 +39,7 @@ public final class CopyTasks {
 
     /** Adds a file that cannot be copied. {@link #run} reports it and still copies the rest. */
     void addFailure(String from, String reason) {
-        add(from, "", 0, progress -> {
+        add(from, "", 0, _ -> {
             throw new CommandFailure(ExitCode.INCOMPLETE, reason);
         });
     }

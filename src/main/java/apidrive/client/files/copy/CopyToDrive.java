@@ -56,7 +56,7 @@ final class CopyToDrive {
         CopyTasks.requireRecursive(isRecursive, source);
         Map<String, DriveFile> existing = files.find(target.asFolder()).isPresent() ? files.listAll(target) : Map.of();
         NavigableMap<String, LocalFile> all =
-                LocalListing.of(source, name -> false, tasks::addFailure, FileVisitOption.FOLLOW_LINKS);
+                LocalListing.of(source, _ -> false, tasks::addFailure, FileVisitOption.FOLLOW_LINKS);
         for (LocalFile file : all.values()) {
             file.reasonToSkip().ifPresent(reason -> report.addSkipped(file.path().toString(), reason));
         }
@@ -65,7 +65,7 @@ final class CopyToDrive {
             if (!file.attributes().isDirectory()) {
                 addFile(file, target.child(name), Optional.ofNullable(existing.get(name)));
             } else if (LocalFile.isEmptyFolder(all, name) && !existing.containsKey(name)) {
-                tasks.add(file.path(), target.child(name), 0, progress -> {
+                tasks.add(file.path(), target.child(name), 0, _ -> {
                     files.createFolder(target.child(name));
                     return true;
                 });

@@ -58,7 +58,7 @@ public final class CpCommand extends Subcommand {
         transfer.validate();
         sources = paths.subList(0, paths.size() - 1);
         report = new Report(transfer);
-        String target = paths.get(paths.size() - 1);
+        String target = paths.getLast();
         if (!DrivePath.isOnDrive(target) && !sources.stream().allMatch(DrivePath::isOnDrive)) {
             throw new ParameterException(spec.commandLine(), "either the sources or the target have to be on the "
                     + "drive: write drive:/PATH");

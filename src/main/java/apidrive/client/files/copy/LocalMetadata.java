@@ -85,13 +85,13 @@ public final class LocalMetadata {
             return false;
         }
         Object device = Files.getAttribute(file, "unix:dev");
-        return !WITHOUT_PERMISSIONS.contains(TYPE_BY_DEVICE.computeIfAbsent(device, any -> fileSystemType(file)));
+        return !WITHOUT_PERMISSIONS.contains(TYPE_BY_DEVICE.computeIfAbsent(device, _ -> fileSystemType(file)));
     }
 
     private static String fileSystemType(Path file) {
         try {
             return Files.getFileStore(file).type();
-        } catch (IOException e) {  // in a chroot, Java may not find the mount
+        } catch (IOException _) {  // in a chroot, Java may not find the mount
             return "unknown";
         }
     }

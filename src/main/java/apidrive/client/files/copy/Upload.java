@@ -183,7 +183,7 @@ public final class Upload {
             }
             DriveFiles.requireSuccess(target, answer);
             return true;
-        } catch (ExecutionException e) {
+        } catch (ExecutionException _) {
             return false;
         }
     }

@@ -89,7 +89,7 @@ abstract class RewindingCommand extends Subcommand {
         try (Progress progress = new Progress(err(), false, Progress.isTerminal(), "rewinding",
                 number(started, "Steps") - number(started, "Done"), Progress.PLAIN_COUNT)) {
             while (!status.get("IsFinished", Boolean.class).orElseThrow()) {
-                Thread.sleep(POLL_INTERVAL.toMillis());
+                Thread.sleep(POLL_INTERVAL);
                 Document next = history.lastRewind(folder);
                 if (!next.text("StartedAt").equals(started.text("StartedAt"))) {
                     break;

@@ -83,7 +83,7 @@ final class ShareTerms {
         try {
             return ends.contains(":") ? OffsetDateTime.parse(ends).toInstant()
                     : Instant.now().plus(Lifetime.parse(ends)).truncatedTo(ChronoUnit.SECONDS);
-        } catch (DateTimeParseException | ProblemException e) {
+        } catch (DateTimeParseException | ProblemException _) {
             throw new ParameterException(spec.commandLine(), "--ends needs a duration such as 7d or 12h, a time such "
                     + "as 2030-01-31T18:00Z, or never");
         }

@@ -78,7 +78,7 @@ final class Exclusions {
         boolean matches(String path, boolean isFolder) {
             try {
                 return (isFolder || !isOnlyForFolders) && glob.matches(Path.of("/" + path));
-            } catch (InvalidPathException e) {  // a download reports such a name
+            } catch (InvalidPathException _) {  // a download reports such a name
                 return false;
             }
         }

@@ -120,7 +120,7 @@ final class FolderSync<S, T> {
             reportPlanned("add", path);
             return;
         }
-        tasks.add(inSource(path), inTarget(path), 0, progress -> {
+        tasks.add(inSource(path), inTarget(path), 0, _ -> {
             direction.createFolder(path, folder);
             return true;
         });

@@ -172,7 +172,7 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
             }
             Files.delete(file);
             return true;
-        } catch (NoSuchFileException | DirectoryNotEmptyException e) {
+        } catch (NoSuchFileException | DirectoryNotEmptyException _) {
             return false;
         }
     }
@@ -196,7 +196,7 @@ final class SyncFromDrive implements SyncDirection<DriveFile, LocalFile> {
     private boolean isLocalFolder(String path) {
         try {
             return Files.isDirectory(target.resolve(path), LinkOption.NOFOLLOW_LINKS);
-        } catch (InvalidPathException e) {  // the download reports such a name
+        } catch (InvalidPathException _) {  // the download reports such a name
             return false;
         }
     }

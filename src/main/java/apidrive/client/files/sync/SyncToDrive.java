@@ -88,7 +88,7 @@ record SyncToDrive(Path source, DrivePath target, DriveFiles files, Upload uploa
         DrivePath to = target.child(path);
         try {
             return replace(file, metadata, to, replaceable, progress);
-        } catch (FileChanged e) {
+        } catch (FileChanged _) {
             Optional<DriveFile> current = files.find(to).filter(found -> !found.isFolder());
             // Equal bytes are not a conflict: this upload may have succeeded although its answer was lost.
             if (current.isPresent() && !current.get().hasBytesOf(file.path())) {

@@ -158,7 +158,7 @@ public final class MemberExchange {
     private byte[] answerPage(NodeId after) {
         List<MemberEntry> entries =
                 MemberPageCodec.fitting(table.entries(after, HIGHEST, MemberPageCodec.MAX_ENTRIES));
-        NodeId last = entries.isEmpty() ? HIGHEST : entries.get(entries.size() - 1).announcement().id();
+        NodeId last = entries.isEmpty() ? HIGHEST : entries.getLast().announcement().id();
         Packer out = new Packer().put8(FORMAT).putId(last);
         List<MemberEntry> listed =
                 entries.stream().filter(entry -> entry.observed() != ObservedState.FORGOTTEN).toList();

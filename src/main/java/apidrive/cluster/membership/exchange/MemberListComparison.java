@@ -183,7 +183,7 @@ public final class MemberListComparison {
         swim.compare(differingRows, nanos);
         List<MemberEntry> entries = new ArrayList<>();
         for (NodeId id : wanted) {
-            table.entry(id).filter(entry -> sentIds.contains(id)).ifPresent(entries::add);
+            table.entry(id).filter(_ -> sentIds.contains(id)).ifPresent(entries::add);
         }
         if (!entries.isEmpty()) {
             requestKind = ExchangeFormat.GIVE;

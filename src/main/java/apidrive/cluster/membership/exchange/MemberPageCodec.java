@@ -94,8 +94,7 @@ final class MemberPageCodec {
     }
 
     private static byte[] deflate(byte[] plain) {
-        Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
-        try {
+        try (Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true)) {
             deflater.setInput(plain);
             deflater.finish();
             Packer out = new Packer(plain.length / 4 + 64);
@@ -104,15 +103,12 @@ final class MemberPageCodec {
                 out.putRaw(buffer, 0, deflater.deflate(buffer));
             }
             return out.toBytes();
-        } finally {
-            deflater.end();
         }
     }
 
     /** Inflates exactly {@code plainBytes} bytes, even if the input would expand further. */
     private static byte[] inflate(byte[] deflated, int plainBytes) {
-        Inflater inflater = new Inflater(true);
-        try {
+        try (Inflater inflater = new Inflater(true)) {
             inflater.setInput(deflated);
             byte[] plain = new byte[plainBytes];
             int length = 0;
@@ -126,8 +122,6 @@ final class MemberPageCodec {
             return plain;
         } catch (DataFormatException e) {
             throw MALFORMED.because("the page is not valid deflate data", e);
-        } finally {
-            inflater.end();
         }
     }
 }

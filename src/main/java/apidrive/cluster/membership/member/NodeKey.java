@@ -56,7 +56,7 @@ public final class NodeKey {
             verifier.init(false, new Ed25519PublicKeyParameters(publicKey));
             verifier.update(message, 0, message.length);
             return verifier.verifySignature(signature);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

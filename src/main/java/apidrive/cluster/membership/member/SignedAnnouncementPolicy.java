@@ -27,7 +27,7 @@ public final class SignedAnnouncementPolicy implements AnnouncementPolicy {
         URI url;
         try {
             url = announcement.profile().url();
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             return reject(RejectionReason.MALFORMED);
         }
         if (!announcement.verify(network)) {

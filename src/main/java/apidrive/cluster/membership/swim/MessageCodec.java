@@ -31,18 +31,17 @@ public final class MessageCodec {
 
     public static byte[] encode(Message message) {
         Packer out = new Packer(128).put8(FORMAT);
-        if (message instanceof Message.Ping ping) {
-            out.put8(PING).putId(ping.from()).putCount(ping.sequence()).putId(ping.to()).putCount(ping.known());
-        } else if (message instanceof Message.Ack ack) {
-            out.put8(ACK).putId(ack.from()).putCount(ack.sequence()).putCount(ack.loadReport().slotsUsed())
+        switch (message) {
+            case Message.Ping ping -> out.put8(PING).putId(ping.from()).putCount(ping.sequence()).putId(ping.to())
+                    .putCount(ping.known());
+            case Message.Ack ack -> out.put8(ACK).putId(ack.from()).putCount(ack.sequence())
+                    .putCount(ack.loadReport().slotsUsed())
                     .put32(Float.floatToIntBits(ack.loadReport().load()))
                     .put32(Float.floatToIntBits(ack.loadReport().lacking()))
                     .put8(ack.loadReport().isLowOnSpace() ? 1 : 0);
-        } else if (message instanceof Message.PingRequest request) {
-            out.put8(PING_REQUEST).putId(request.from()).putId(request.target()).putCount(request.known())
-                    .putCount(request.millis());
-        } else if (message instanceof Message.Nack nack) {
-            out.put8(NACK).putId(nack.from()).putId(nack.target());
+            case Message.PingRequest request -> out.put8(PING_REQUEST).putId(request.from()).putId(request.target())
+                    .putCount(request.known()).putCount(request.millis());
+            case Message.Nack nack -> out.put8(NACK).putId(nack.from()).putId(nack.target());
         }
         out.putCount(message.rumours().size());
         message.rumours().forEach(rumour -> encode(rumour, out));
@@ -76,12 +75,12 @@ public final class MessageCodec {
     }
 
     private static void encode(Rumour rumour, Packer out) {
-        if (rumour instanceof Rumour.Announced announced) {
-            out.put8(ANNOUNCED).putBytes(announced.announcement().packed());
-        } else if (rumour instanceof Rumour.Suspected suspected) {
-            out.put8(SUSPECTED).putId(suspected.about()).putCount(suspected.sequence()).putId(suspected.by());
-        } else if (rumour instanceof Rumour.Died died) {
-            out.put8(DIED).putId(died.about()).putCount(died.sequence()).putId(died.by());
+        switch (rumour) {
+            case Rumour.Announced(Announcement announcement) -> out.put8(ANNOUNCED).putBytes(announcement.packed());
+            case Rumour.Suspected(NodeId about, long sequence, NodeId by) ->
+                    out.put8(SUSPECTED).putId(about).putCount(sequence).putId(by);
+            case Rumour.Died(NodeId about, long sequence, NodeId by) ->
+                    out.put8(DIED).putId(about).putCount(sequence).putId(by);
         }
     }
 

@@ -229,7 +229,7 @@ public final class Swim {
     private Optional<Message> tryDecode(byte[] body) {
         try {
             return Optional.of(MessageCodec.decode(body));
-        } catch (ProblemException e) {
+        } catch (ProblemException _) {
             rejections.count(RejectionReason.MALFORMED);
             return Optional.empty();
         }

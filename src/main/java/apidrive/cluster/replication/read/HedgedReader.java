@@ -95,12 +95,12 @@ public final class HedgedReader {
             if (ids.size() == 1 || candidates.isEmpty()) {
                 results.put(id, fetch(id));
             } else {
-                byNode.computeIfAbsent(candidates.get(0), node -> new ArrayList<>()).add(id);
+                byNode.computeIfAbsent(candidates.get(0), _ -> new ArrayList<>()).add(id);
             }
         }
         byNode.forEach((node, wanted) -> Iterables.partition(wanted, ReplicaStore.MAX_CHUNKS).forEach(batch -> {
             CompletableFuture<Map<ChunkId, Replica>> call = fetchFrom(node, batch, true)
-                    .exceptionally(failed -> Map.of());
+                    .exceptionally(_ -> Map.of());
             batch.forEach(id -> results.put(id, call.thenCompose(replicas -> replicas.containsKey(id)
                     ? CompletableFuture.completedFuture(Optional.of(replicas.get(id)))
                     : fetch(id))));

@@ -59,7 +59,7 @@ public final class ReplicaLocator {
             present.put(id, new HashSet<>());
             List<NodeId> ranking = network.placement().ranking(network.placement().partition(id));
             for (NodeId node : ranking.stream().limit(MAX_COPIES).toList()) {
-                idsByNode.computeIfAbsent(node, one -> new ArrayList<>()).add(id);
+                idsByNode.computeIfAbsent(node, _ -> new ArrayList<>()).add(id);
             }
         }
         Map<ChunkId, Integer> wanted = new HashMap<>();
@@ -77,7 +77,7 @@ public final class ReplicaLocator {
                     present.getOrDefault(lease.id(), new HashSet<>()).add(node);
                     wanted.merge(lease.id(), lease.copies(), Math::max);
                 });
-            } catch (ProblemException e) {
+            } catch (ProblemException _) {
                 unreachable.add(node);
             }
         });

@@ -57,7 +57,7 @@ public final class LocalReplicaStore implements ReplicaStore {
     @Override
     public List<Optional<Problem>> store(List<Replica> replicas) {
         if (!network.acceptsChunks()) {  // the sender's view is stale; the refusal makes it try another node
-            return replicas.stream().map(replica -> Optional.of(Problem.NO_FREE_SLOT)).toList();
+            return replicas.stream().map(_ -> Optional.of(Problem.NO_FREE_SLOT)).toList();
         }
         Instant now = clock.instant();
         return local.store(replicas.stream().map(replica -> replica.within(network).toPut(lease, now)).toList())

@@ -185,14 +185,14 @@ public final class MemberClusterView implements ClusterView {
                 if (member.reachable() && !member.id().equals(self)) {
                     reachable.add(member.id());
                     member.profile().directory().ifPresent(directory -> byDirectory
-                            .computeIfAbsent(directory.high(), first -> new ArrayList<>(1)).add(member.id()));
+                            .computeIfAbsent(directory.high(), _ -> new ArrayList<>(1)).add(member.id()));
                 }
                 if (member.observed() == ObservedState.DEAD && member.profile().declared() != AnnouncedState.LEFT) {
                     unreachable.add(member.id());
                 }
                 counted += member.profile().offersRoom() ? 1 : 0;
             }
-            page = members.page(page.get(page.size() - 1).id(), MemberTable.MAX_PAGE);
+            page = members.page(page.getLast().id(), MemberTable.MAX_PAGE);
         }
         byDirectory.replaceAll((directory, nodes) -> List.copyOf(nodes));
         view = new View(version, revision,

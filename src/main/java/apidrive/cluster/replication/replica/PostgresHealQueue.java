@@ -107,7 +107,7 @@ public final class PostgresHealQueue implements HealQueue {
                 claimed.add(new Due(new Task(hint(row), row.getInt(6)), Instants.instant(row, 2)));
             }, now, limit, limit);
             Sql.run(connection, CLAIM, now.plus(claim), tids(connection, ctids));
-            return claimed.stream().sorted(Comparator.comparing(Due::sources).thenComparing(Due::since))
+            return claimed.stream().sorted(Comparator.comparingInt(Due::sources).thenComparing(Due::since))
                     .map(Due::task).toList();
         });
     }
@@ -152,7 +152,7 @@ public final class PostgresHealQueue implements HealQueue {
         record Key(ChunkId chunk, NodeId node) {
         }
         Map<Key, Set<NodeId>> sources = new HashMap<>();
-        hints.forEach(hint -> sources.computeIfAbsent(new Key(hint.chunk(), hint.node()), key -> new HashSet<>())
+        hints.forEach(hint -> sources.computeIfAbsent(new Key(hint.chunk(), hint.node()), _ -> new HashSet<>())
                 .addAll(hint.sources()));
         sources.values().forEach(some -> some.remove(self));
         return sources.entrySet().stream()

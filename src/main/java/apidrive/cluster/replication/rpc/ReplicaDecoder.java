@@ -213,7 +213,7 @@ final class ReplicaDecoder {
         String name = text();
         try {
             return name.isEmpty() ? Optional.empty() : Optional.of(Problem.valueOf(name));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.of(Problem.INTERNAL);  // from a newer version
         }
     }
@@ -257,7 +257,7 @@ final class ReplicaDecoder {
     private <T> T read(Function<ByteBuffer, T> read) {
         try {
             return read.apply(bytes);
-        } catch (BufferUnderflowException e) {
+        } catch (BufferUnderflowException _) {
             throw MALFORMED.because("the body ends too early");
         }
     }

@@ -42,7 +42,7 @@ final class HintAckJob implements Job {
 
     /** Queues the removal of a hint that {@code hintNode} has stored. */
     void add(NodeId hintNode, HintAck copy) {
-        pending.computeIfAbsent(hintNode, node -> new ConcurrentLinkedQueue<>()).add(copy);
+        pending.computeIfAbsent(hintNode, _ -> new ConcurrentLinkedQueue<>()).add(copy);
     }
 
     @Override

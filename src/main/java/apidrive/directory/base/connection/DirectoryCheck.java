@@ -138,7 +138,7 @@ public final class DirectoryCheck {
 
     /** An embedded directory always has them. Any other is the DBA's to check. */
     private void mentionMissingChecksums() {
-        if (!hasMentionedChecksums && database.first(LACKS_CHECKSUMS, row -> true).isPresent()) {
+        if (!hasMentionedChecksums && database.first(LACKS_CHECKSUMS, _ -> true).isPresent()) {
             hasMentionedChecksums = true;
             LOG.info("The PostgreSQL of the directory has no data checksums, so a damaged page can go unnoticed. "
                     + "Its DBA can turn them on with pg_checksums.");

@@ -138,7 +138,7 @@ public final class DirectoryConnection implements AutoCloseable {
 
     /** Returns the copies as of the last check, at once; empty unless the state is UP. */
     public Optional<DirectoryCopies> copies() {
-        return verdict.passed().filter(passed -> state() == DirectoryState.UP).map(Passed::copies);
+        return verdict.passed().filter(_ -> state() == DirectoryState.UP).map(Passed::copies);
     }
 
     public boolean isUp() {
@@ -224,7 +224,7 @@ public final class DirectoryConnection implements AutoCloseable {
             }
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, left);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 throw refusal(state);
             }

@@ -81,7 +81,7 @@ public final class JobLock implements Job, AutoCloseable {
 
     /** Returns the node that held the lock when this node last asked; empty if none did, or the directory is away. */
     public Optional<NodeId> holder() {
-        return isHeld() ? Optional.of(self) : otherHolder.filter(node -> directory.isUp());
+        return isHeld() ? Optional.of(self) : otherHolder.filter(_ -> directory.isUp());
     }
 
     /** Whether this node held the lock when it last asked. */

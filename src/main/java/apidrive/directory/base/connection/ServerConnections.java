@@ -74,7 +74,7 @@ final class ServerConnections {
                 servers.replace(physical, server);
             }
             return Optional.of(server);
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             return Optional.empty();
         }
     }
@@ -84,7 +84,7 @@ final class ServerConnections {
         abort(connection);
         try (connection) {
             connection.getAutoCommit();
-        } catch (SQLException e) {
+        } catch (SQLException _) {
             LOG.debug("connection to the directory discarded");
         }
     }

@@ -51,7 +51,7 @@ public final class SparseIndexJob implements Job {
 
     @Override
     public Duration step(Instant now) {
-        database.first(DROP_UNFINISHED, row -> true);
+        database.first(DROP_UNFINISHED, _ -> true);
         if (now.isAfter(restsUntil)) {
             database.first(SPARSE, row -> row.getString(1)).ifPresent(index -> rebuild(index, now));
         }

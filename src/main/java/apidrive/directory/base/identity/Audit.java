@@ -171,7 +171,7 @@ public final class Audit {
 
     /** Deletes a batch of the rows that are older than a year, by the clock of the database. */
     public static void deleteOld(Database database) {
-        database.first(DELETE_OLD, row -> true);
+        database.first(DELETE_OLD, _ -> true);
     }
 
     private static void add(Connection connection, Actor actor, String action, String subject, String outcome,

@@ -63,7 +63,7 @@ public record Identity(String name, Optional<UUID> account, boolean isAdministra
      * more credentials, or to lock the owner out.
      */
     public UUID requireSession() {
-        return session.filter(id -> account.isPresent())
+        return session.filter(_ -> account.isPresent())
                 .orElseThrow(() -> FORBIDDEN.because("sign in with your password for this; a token is not enough"));
     }
 

@@ -102,7 +102,7 @@ public record FilePath(String space, List<String> keys) {
 
     /** The last path segment, with a trailing slash for a folder. The top folder has none. */
     public String key() {
-        return keys.get(keys.size() - 1);
+        return keys.getLast();
     }
 
     /** The last path segment, without a slash; empty for the top folder. */

@@ -6,6 +6,7 @@ import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -167,7 +168,7 @@ public record Caller(String name, String client, boolean isAdministrator, Option
         List<String> subjects = new ArrayList<>(otherSubjects);
         secret.ifPresent(subjects::add);
         subjects.addAll(own);
-        return subjects;
+        return Collections.unmodifiableList(subjects);
     }
 
     /** Whether the caller is an administrator whose access has not ended, given its {@link #subjectList}. */

@@ -90,7 +90,7 @@ public record CredentialLimit(Optional<Folder> folder, Access access) {
      * delete its own folder, which would lock it out.
      */
     public Rights at(FilePath path, List<Long> entries, Rights rights) {
-        long last = entries.get(entries.size() - 1);
+        long last = entries.getLast();
         boolean isOwnFolder = folder.filter(own -> own.entry() == last && !own.path().isTop()).isPresent();
         return within(path, entries, isOwnFolder ? rights.and(Access.ADD.rights) : rights);
     }

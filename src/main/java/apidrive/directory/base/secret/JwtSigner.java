@@ -67,7 +67,7 @@ public final class JwtSigner {
             boolean isValid = jwt.verify(new MACVerifier(key))
                     && jwt.getJWTClaimsSet().getExpirationTime().toInstant().isAfter(clock.instant());
             return isValid ? Optional.of(Format.JSON.readDocument(jwt.getPayload().toBytes())) : Optional.empty();
-        } catch (ParseException | JOSEException | RuntimeException e) {  // some malformed tokens throw unchecked
+        } catch (ParseException | JOSEException | RuntimeException _) {  // some malformed tokens throw unchecked
             return Optional.empty();
         }
     }

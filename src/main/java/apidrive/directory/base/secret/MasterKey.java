@@ -88,7 +88,7 @@ public final class MasterKey implements Seal {
             JWEObject jwe = JWEObject.parse(encrypted);
             jwe.decrypt(new DirectDecrypter(key));
             return Optional.of(jwe.getPayload().toString());
-        } catch (ParseException | JOSEException e) {
+        } catch (ParseException | JOSEException _) {
             return Optional.empty();
         }
     }

@@ -71,12 +71,12 @@ public final class PasswordThrottle {
     private final Sleeper sleeper;
     /** By target. All three caches forget a value that no thread refers to. */
     private final LoadingCache<String, Lock> checks =
-            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(target -> new ReentrantLock(true));
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(_ -> new ReentrantLock(true));
     private final LoadingCache<String, FairQueue> turns = Caffeine.newBuilder().weakValues().executor(Runnable::run)
-            .build(target -> new FairQueue(1, FairQueue.UNLIMITED));
+            .build(_ -> new FairQueue(1, FairQueue.UNLIMITED));
     /** By a hash of the target and the password. */
     private final LoadingCache<String, AtomicLong> failuresOfGuesses =
-            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(guess -> new AtomicLong());
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(_ -> new AtomicLong());
 
     public PasswordThrottle(Database database, InstantSource clock) {
         this(database, clock, Threads::sleep);

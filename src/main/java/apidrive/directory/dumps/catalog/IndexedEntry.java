@@ -117,7 +117,7 @@ public final class IndexedEntry {
         ContentEncoding encoding = get(Field.PARTS).isEmpty()
                 ? new ContentEncoding(key, Boolean.parseBoolean(get(Field.DEFLATED)))
                 : new ContentEncoding(key, ContentEncoding.Layout.PART_LIST);
-        return new ObjectReader(ids -> Map.of(), null, 1, Runnable::run).open(object, encoding, stored)
+        return new ObjectReader(_ -> Map.of(), null, 1, Runnable::run).open(object, encoding, stored)
                 .openRange(0, size());
     }
 }

@@ -48,7 +48,7 @@ public record AcceptedBuckets(Database database) {
     }
 
     public boolean contains(UUID account, BucketNames.Claim claim) {
-        return database.first(FIND, row -> true, claim.space(), claim.entry(), account).isPresent();
+        return database.first(FIND, _ -> true, claim.space(), claim.entry(), account).isPresent();
     }
 
     /** Accepts a bucket. Throws BUCKET_NOT_FOUND unless that owner has claimed the name, and QUOTA_EXCEEDED. */

@@ -141,7 +141,7 @@ public final class Locks {
      */
     public boolean release(FilePath path, Caller caller, UUID token) {
         return release(path, caller, lock -> lock.token().equals(token),
-                lock -> FORBIDDEN.because("the lock belongs to another account"));
+                _ -> FORBIDDEN.because("the lock belongs to another account"));
     }
 
     /**

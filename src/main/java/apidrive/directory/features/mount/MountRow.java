@@ -55,7 +55,7 @@ record MountRow(long id, String holder, MountTarget.Kind holderKind, Optional<Fi
 
     /** Returns the path of a restricted folder if that is not the one at which it was last seen. */
     Optional<String> newPath() {
-        return folder.filter(any -> !isPersonal()).map(parent -> parent + name + "/")
+        return folder.filter(_ -> !isPersonal()).map(parent -> parent + name + "/")
                 .filter(path -> !lastPath.equals(Optional.of(path)));
     }
 

@@ -49,7 +49,7 @@ record MountUpkeep(Database database, String ownSpace) {
         Instant oldest = Instant.now().minus(GRACE);
         for (MountRow row : rows.stream().filter(MountRow::isPersonal).toList()) {
             if (row.target().isPresent()) {
-                row.endedAt().ifPresent(at -> resumed.add(row));
+                row.endedAt().ifPresent(_ -> resumed.add(row));
             } else if (row.endedAt().isEmpty()) {
                 ended.add(row);
             } else if (row.endedAt().get().isBefore(oldest)) {

@@ -122,7 +122,7 @@ public record DrivePolicy(boolean isClaimed, PublicAccess publicAccess, List<Str
     }
 
     private static Optional<Boolean> flag(Document changes, String member) {
-        return changes.get(member).map(value -> changes.get(member, Boolean.class)
+        return changes.get(member).map(_ -> changes.get(member, Boolean.class)
                 .orElseThrow(() -> MALFORMED.because(member + " must be true or false")));
     }
 

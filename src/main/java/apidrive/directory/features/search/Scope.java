@@ -107,7 +107,7 @@ record Scope(List<Place> places) {
         if (spaces.length == 0) {
             return TextState.OFF;
         }
-        return Sql.first(connection, IS_INDEXING, row -> TextState.INDEXING, spaces)
+        return Sql.first(connection, IS_INDEXING, _ -> TextState.INDEXING, spaces)
                 .orElse(TextState.READY);
     }
 

@@ -93,7 +93,7 @@ public final class Search {
     /** Brings the index of names up to date, so that a file is found right after its upload. */
     private void catchUp(Stream<String> spaces) {
         long end = System.nanoTime() + MAX_CATCH_UP.toNanos();
-        spaces.distinct().takeWhile(space -> System.nanoTime() - end < 0)
+        spaces.distinct().takeWhile(_ -> System.nanoTime() - end < 0)
                 .forEach(space -> Fold.catchUp(database, space));
     }
 

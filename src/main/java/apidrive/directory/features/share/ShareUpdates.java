@@ -101,7 +101,7 @@ public final class ShareUpdates {
         Found found = PathLookup.require(connection, share.path(), caller);
         boolean mayShare = Shares.mayShare(connection, Shares.owner(connection, share.path()), caller);
         EntryRows.lockForAnnotation(connection, found);
-        Sql.first(connection, LOCK, row -> true, share.id(), found.space());
+        Sql.first(connection, LOCK, _ -> true, share.id(), found.space());
         Share old = current(connection, found, share.id());
         if (!mayShare || !ShareAccess.read(connection, caller).mayChange(old)) {
             throw FORBIDDEN.because("only its creator or a manager can change a share; delete it and share again");

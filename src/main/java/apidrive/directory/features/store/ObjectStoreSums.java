@@ -4,7 +4,6 @@ import java.util.List;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import com.google.common.collect.Iterables;
 
 /**
  * How many bytes the private spaces have in the object store, and how many they should have. Reads only the sums of
@@ -56,7 +55,7 @@ public record ObjectStoreSums(Database database) {
     /** Reads all spaces, page by page. */
     public Total total() {
         Total total = new Total(0, 0, 0, 0);
-        for (List<OfSpace> page = after(0); !page.isEmpty(); page = after(Iterables.getLast(page).space())) {
+        for (List<OfSpace> page = after(0); !page.isEmpty(); page = after(page.getLast().space())) {
             for (OfSpace space : page) {
                 total = total.plus(space);
             }

@@ -20,7 +20,7 @@ public record PieceSet(int space, UUID id, Layout layout) {
 
     /** Returns the number of stripes for {@code size} bytes. */
     public int stripes(long size) {
-        return Math.toIntExact((size + stripeBytes() - 1) / stripeBytes());
+        return Math.toIntExact(Math.ceilDiv(size, stripeBytes()));
     }
 
     /**

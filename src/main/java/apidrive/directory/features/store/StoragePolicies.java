@@ -123,7 +123,7 @@ public final class StoragePolicies {
     /** Returns the policy of the space with this number: its own, or else the default of the drive. */
     public StoragePolicy of(int space) {
         return database.first(SELECT, StoragePolicies::read, space)
-                .or(() -> database.first(StoreRows.OBJECT_STORE_IN_USE, row -> StoragePolicy.OBJECT_STORE))
+                .or(() -> database.first(StoreRows.OBJECT_STORE_IN_USE, _ -> StoragePolicy.OBJECT_STORE))
                 .orElse(StoragePolicy.DEFAULT);
     }
 
@@ -169,7 +169,7 @@ public final class StoragePolicies {
         if (row.getBoolean("is_locked")) {
             Optional<Layout> objectStore = policy.map(found -> found.layoutFor(size)).filter(Layout::isInObjectStore);
             return new Candidate(object, objectStore.isEmpty() ? StoragePolicy.targetIfLocked(current)
-                    : objectStore.filter(target -> !objectStore.equals(current)));
+                    : objectStore.filter(_ -> !objectStore.equals(current)));
         }
         if (row.getBoolean("is_fixed") || policy.isEmpty()) {
             return new Candidate(object, Optional.empty());

@@ -95,8 +95,8 @@ record WatchedLog(Connection connection, Webhook webhook) {
         return new Item(place, isCreated ? Kind.CREATED : Kind.REMOVED, name.isPresent(), new FileEvent(
                 isCreated ? created : removed, Instants.instant(row, "at"), row.getString("actor"),
                 row.getString("path") + name.orElse(""),
-                Optional.ofNullable(row.getString("version_id")).filter(id -> !isSource),
-                size.filter(bytes -> isCreated), Optional.ofNullable(row.getString("tag")).filter(tag -> isCreated)));
+                Optional.ofNullable(row.getString("version_id")).filter(_ -> !isSource),
+                size.filter(_ -> isCreated), Optional.ofNullable(row.getString("tag")).filter(_ -> isCreated)));
     }
 
     private Optional<Message> message(Item item) {
@@ -106,9 +106,9 @@ record WatchedLog(Connection connection, Webhook webhook) {
             boolean isWanted = webhook.filters().stream().anyMatch(filter -> filter.kinds().contains(item.kind())
                     && (path.startsWith(folder + filter.prefix()) || (folder + filter.prefix()).startsWith(path)));
             return Optional.of(Message.missed(webhook, "folder-too-large", path.startsWith(folder) ? path : folder,
-                    item.event().at(), item.place().next())).filter(notice -> isWanted);
+                    item.event().at(), item.place().next())).filter(_ -> isWanted);
         }
-        return webhook.filters().stream().filter(filter -> path.startsWith(folder))
+        return webhook.filters().stream().filter(_ -> path.startsWith(folder))
                 .filter(filter -> filter.matches(item.kind(), path.substring(folder.length())))
                 .findFirst().map(filter -> Message.of(webhook, filter, item.event(), item.place()));
     }

@@ -298,7 +298,7 @@ public final class Change {
         PendingRows created = new PendingRows(target.found().space());
         for (long entry : target.newEntries()) {
             FilePath next = path.first(entries.size());
-            created.insert(new EntryRows.NewEntry(entry, entries.get(entries.size() - 1), next, caller));
+            created.insert(new EntryRows.NewEntry(entry, entries.getLast(), next, caller));
             entries.add(entry);
         }
         write(created);
@@ -315,7 +315,7 @@ public final class Change {
 
     /** Like {@link #target(FilePath)}, for a path that has just been locked. */
     public ChangeTarget target(LockedPath locked) throws SQLException {
-        return target(locked, lock -> true);
+        return target(locked, _ -> true);
     }
 
     /** Like {@link #target(FilePath)}, for a move in the space, which the locks of people follow. */

@@ -153,7 +153,7 @@ public final class Directory {
 
     /** Writes a file, and creates the folders that are missing. */
     public WrittenVersion put(FilePath path, Caller caller, Precondition condition, VersionDraft draft) {
-        return put(path, caller, condition, draft, change -> { });
+        return put(path, caller, condition, draft, _ -> { });
     }
 
     /** Writes a file, and then runs {@code last} in the same transaction. */

@@ -176,7 +176,7 @@ public record FolderCopy(EntryPath source, FilePath to, String after, EntryPath 
         Page<Entry> page = new FolderWalk(change.connection(), "", PageLimit.STREAMED, true, Optional.empty())
                 .page(source.space(), source.entry().orElseThrow(), after);
         List<Item> items = place(page.items(), newNumbers(change.connection(), page.items().size()));
-        EntryPath last = items.isEmpty() ? latest : items.get(items.size() - 1).deepestFolder();
+        EntryPath last = items.isEmpty() ? latest : items.getLast().deepestFolder();
         return new Batch(insert(change, items),
                 page.continuesAfter().map(entry -> new FolderCopy(source, to, entry.path(), last)));
     }

@@ -122,7 +122,7 @@ final class SharedTransactions {
             }
             LOG.debug("changes run alone count={}", batch.size(), e);
             // A transaction that was cancelled or has timed out has not committed, and one change may be the cause.
-            outage = Optional.of(e).filter(any -> e instanceof SqlFailure sql && sql.isOutage()
+            outage = Optional.of(e).filter(_ -> e instanceof SqlFailure sql && sql.isOutage()
                     && !sql.is(SqlFailure.QUERY_CANCELED));
         } finally {
             if (!isCommitted) {

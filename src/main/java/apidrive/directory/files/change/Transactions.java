@@ -147,7 +147,7 @@ public final class Transactions {
             ChangeTime time = ChangeTime.start(clock, restoreWindow);
             Change source = begin(connection, true, from, caller, time);
             Change target = begin(connection, true, to, caller, time);
-            TimeLimit.extend(connection, FOLDER_STATEMENT, same -> {
+            TimeLimit.extend(connection, FOLDER_STATEMENT, _ -> {
                 work.on(source, target);
                 return null;
             });

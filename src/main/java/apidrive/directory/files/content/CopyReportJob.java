@@ -89,7 +89,7 @@ public final class CopyReportJob implements Job {
     private Optional<CopyReport> ask(NodeId node) {
         try {
             return network.isReachable(node) ? Optional.of(reporter.of(node)) : Optional.empty();
-        } catch (ProblemException | PeerFailure e) {
+        } catch (ProblemException | PeerFailure _) {
             return Optional.empty();
         }
     }

@@ -41,7 +41,7 @@ public record InlineCheck(Database directory) implements Check {
     private static UUID parse(String after) {
         try {
             return after.isEmpty() ? new UUID(0, 0) : UUID.fromString(after);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw MALFORMED.because("After must be the Next of the previous page");
         }
     }

@@ -54,7 +54,7 @@ public final class InlineUsageJob implements SleepingJob {
     /** The sums up to the row {@code last}. {@code bytesBefore} is what this node knew when the count began. */
     private record Count(long bytesBefore, Row last, long bytes, long damaged, long nanos) {
         Count plus(List<Row> page, long pageNanos) {
-            return new Count(bytesBefore, page.isEmpty() ? last : page.get(page.size() - 1),
+            return new Count(bytesBefore, page.isEmpty() ? last : page.getLast(),
                     bytes + page.stream().mapToLong(row -> row.size() + ROW_BYTES).sum(),
                     damaged + page.stream().filter(Row::isDamaged).count(), nanos + pageNanos);
         }

@@ -129,7 +129,7 @@ final class HistoryCount {
             Sql.eachInBatches(connection, MEASURE, this::add, started, now, space,
                     Sql.array(connection, "uuid", page, Content::id),
                     Sql.array(connection, "bigint", page, Content::size));
-            after = page.get(page.size() - 1).id();
+            after = page.getLast().id();
         }
         isInPage = false;
         isComplete = page.size() < PAGE;

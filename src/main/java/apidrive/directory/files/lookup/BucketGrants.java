@@ -35,7 +35,7 @@ public record BucketGrants(Set<BucketAction> actions) {
     static BucketGrants at(Connection connection, int space, FilePath path, List<Long> entries, List<String> subjects)
             throws SQLException {
         String key = path.toString().substring(path.keys().get(0).length());
-        return read(connection, AT_KEY, space, entries.get(1), entries.get(entries.size() - 1),
+        return read(connection, AT_KEY, space, entries.get(1), entries.getLast(),
                 connection.createArrayOf("text", principals(subjects).toArray()), key, path.isFolder() ? null : key);
     }
 

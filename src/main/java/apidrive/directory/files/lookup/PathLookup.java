@@ -83,7 +83,7 @@ public final class PathLookup {
 
         /** The number of the last entry that exists. */
         public long last() {
-            return entries.get(entries.size() - 1);
+            return entries.getLast();
         }
     }
 

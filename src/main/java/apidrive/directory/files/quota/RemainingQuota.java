@@ -22,7 +22,7 @@ public final class RemainingQuota {
 
     /** Returns how many bytes a new version of this file, which need not exist, may have. */
     public static long forFile(Connection connection, PathState file) throws SQLException {
-        long freed = file.version().filter(any -> file.found().isVisible() && file.makesHistory())
+        long freed = file.version().filter(_ -> file.found().isVisible() && file.makesHistory())
                 .map(version -> version.object().size()).orElse(0L);
         return of(connection, file.found().path().space(), freed);
     }

@@ -106,8 +106,8 @@ final class Batch {
             long start = System.nanoTime();
             int succeeded = size.get() == 0 ? 0 : runInTime(steps, size.get());
             boolean isFast = System.nanoTime() - start < FAST.toNanos();
-            int nextSize = Math.max(1, Math.min(MAX_STEPS, isFast ? 2 * size.get() : size.get()));
-            int last = steps.get(steps.size() - 1).number();
+            int nextSize = Math.clamp(isFast ? 2L * size.get() : size.get(), 1, MAX_STEPS);
+            int last = steps.getLast().number();
             Sql.run(connection, FINISH, space, steps.get(0).number(), last, last, steps.size() - succeeded, nextSize,
                     space);
         }
@@ -119,7 +119,7 @@ final class Batch {
         Duration limit = size == 1 ? TimeLimit.OF_REQUEST : MAX_TIME;
         try {
             TimeLimit.setStatementTimeout(connection, limit);
-            int succeeded = TimeLimit.run(connection, limit, same -> apply(steps));
+            int succeeded = TimeLimit.run(connection, limit, _ -> apply(steps));
             TimeLimit.setStatementTimeout(connection, TimeLimit.OF_REQUEST);
             return succeeded;
         } catch (SQLException e) {

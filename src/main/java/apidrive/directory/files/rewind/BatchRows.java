@@ -180,7 +180,7 @@ final class BatchRows {
         List<Row> live = rows.stream().filter(Row::usesQuota).toList();
         change.addUsed(-Ledger.usedBy(connection, top.space(), live.stream().map(Row::entry).toList()));
         Array entries = array("bigint", rows, Row::entry);
-        move(entries, array("bigint", rows, row -> null),
+        move(entries, array("bigint", rows, _ -> null),
                 array("text", rows, row -> row.entry() + (row.key().endsWith("/") ? "/" : "")));
         Sql.run(connection, ADD_TO_TRASH, entries, array("text", rows, row -> row.path().path().toString()),
                 change.now(), top.space());

@@ -14,7 +14,6 @@ import apidrive.directory.base.right.Caller;
 import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.rows.EntryRows;
-import com.google.common.primitives.Longs;
 
 /**
  * A folder as it was, compared with the present.
@@ -151,7 +150,7 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
      * @param diskRoom the bytes that the directory's disk has left
      */
     static Comparison of(Past past, FilePath folder, Caller caller, long diskRoom) throws SQLException {
-        long maxPathBytes = Longs.constrainToRange(diskRoom / DISK_DIVISOR, MIN_PATH_BYTES, MAX_PATH_BYTES);
+        long maxPathBytes = Math.clamp(diskRoom / DISK_DIVISOR, MIN_PATH_BYTES, MAX_PATH_BYTES);
         Connection connection = past.connection();
         Found found = PathLookup.find(connection, folder, caller);
         Optional<Long> present = Optional.of(found).filter(Found::exists).map(Found::last);
@@ -182,7 +181,7 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
         boolean hasParent = !path.isTop() && above.size() == path.keys().size();
         return Stream.concat(Stream.of(past.space(), past.moment(), earlier.orElse(null), present.orElse(null),
                 Sql.array(past.connection(), "bigint", above, entry -> entry),
-                hasParent ? above.get(above.size() - 1) : null, path.isTop() ? "/" : path.key(), path.toString(),
+                hasParent ? above.getLast() : null, path.isTop() ? "/" : path.key(), path.toString(),
                 path.keys().size(), maxPathBytes), Stream.of(more)).toArray();
     }
 

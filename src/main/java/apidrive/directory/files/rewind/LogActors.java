@@ -47,6 +47,6 @@ public record LogActors(Map<UUID, Actor> byId) {
     private static Stream<UUID> ids(LoggedChange row) {
         return Chart.CHANGES.contains(row.action())
                 ? Stream.concat(row.ids().source().stream(), row.ids().account().stream())
-                : row.ids().rewind().filter(id -> row.action() == Action.REWIND).stream();
+                : row.ids().rewind().filter(_ -> row.action() == Action.REWIND).stream();
     }
 }

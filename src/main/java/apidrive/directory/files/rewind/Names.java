@@ -124,7 +124,7 @@ final class Names {
     /** Notes the goal of a node that is to be outside the trash. Only a folder can be created again. */
     private void enter(Node node) {
         if (node.move != Move.REMOVE && !node.staysDeleted() && (node.state != State.GONE || node.isFolder())) {
-            contents.computeIfAbsent(node.goal.parent(), folder -> new LinkedHashSet<>()).add(node);
+            contents.computeIfAbsent(node.goal.parent(), _ -> new LinkedHashSet<>()).add(node);
         }
     }
 }

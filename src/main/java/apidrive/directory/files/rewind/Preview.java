@@ -27,7 +27,7 @@ import apidrive.directory.base.path.FilePath;
  */
 public record Preview(Optional<FilePath> earlierPath, Map<Effect, Long> counts, List<Item> items) {
     private static final int MAX_SORTED = 500;  // items of each effect in the heap, with paths of up to 4 KB
-    private static final Comparator<Item> BY_PATH = Comparator.comparing(Item::path).thenComparing(Item::id);
+    private static final Comparator<Item> BY_PATH = Comparator.comparing(Item::path).thenComparingLong(Item::id);
 
     /** Takes turns among the effects, so that the limit in bytes leaves some items of each. */
     private static final String ITEMS = Comparison.WITH_DIFFERENCE + """
@@ -128,7 +128,7 @@ public record Preview(Optional<FilePath> earlierPath, Map<Effect, Long> counts, 
         all.filter(item -> query.only().orElse(item.effect()) == item.effect())
                 .filter(item -> item.path().compareTo(query.after()) > 0).forEach(item -> {
                     counts.merge(item.effect(), 1L, Long::sum);
-                    TreeSet<Item> listed = first.computeIfAbsent(item.effect(), effect -> new TreeSet<>(BY_PATH));
+                    TreeSet<Item> listed = first.computeIfAbsent(item.effect(), _ -> new TreeSet<>(BY_PATH));
                     if (listed.add(item) && listed.size() > Math.min(query.limit(), MAX_SORTED)) {
                         listed.pollLast();
                     }

@@ -121,7 +121,7 @@ public final class Rewinds {
     /** Returns what {@link #start} would change. */
     public Preview preview(FilePath folder, Instant moment, Caller caller, Preview.Query query) {
         return read(folder, moment, caller, past -> TimeLimit.extend(past.connection(),
-                MAX_COMPARISON, same -> Preview.of(compare(past, folder, caller), query)));
+                MAX_COMPARISON, _ -> Preview.of(compare(past, folder, caller), query)));
     }
 
     /**
@@ -140,12 +140,12 @@ public final class Rewinds {
             directory.createFolder(folder.parent(), caller);
         }
         return runBriefly(database.inTransactionByIndex(connection -> TimeLimit.extend(connection, MAX_COMPARISON,
-                same -> plan(Past.at(connection, folder.space(), caller, moment, now), folder, caller, now))));
+                _ -> plan(Past.at(connection, folder.space(), caller, moment, now), folder, caller, now))));
     }
 
     /** Returns what {@link #startUndo} would change; at most 500 items for each effect. */
     public Preview previewUndo(FilePath folder, Instant moment, Undo undo, Caller caller, Preview.Query query) {
-        return database.inSnapshot(connection -> TimeLimit.extend(connection, MAX_COMPARISON, same -> {
+        return database.inSnapshot(connection -> TimeLimit.extend(connection, MAX_COMPARISON, _ -> {
             UndoScope scope = UndoScope.of(connection, folder, moment, undo, caller, directory.now());
             try (Tree tree = new Tree(scope, largeTree)) {
                 UndoPlan.settle(tree, scope);
@@ -166,7 +166,7 @@ public final class Rewinds {
         directory.room().requireNotFull();
         UndoStart start =
                 directory.change(Action.REWIND, folder, caller, change -> UndoStart.read(change.connection(), space));
-        List<Step> steps = database.inSnapshot(connection -> TimeLimit.extend(connection, MAX_COMPARISON, same -> {
+        List<Step> steps = database.inSnapshot(connection -> TimeLimit.extend(connection, MAX_COMPARISON, _ -> {
             UndoScope scope = UndoScope.of(connection, folder, moment, undo, caller, now);
             try (Tree tree = new Tree(scope, largeTree)) {
                 return UndoPlan.settle(tree, scope).toList();
@@ -176,7 +176,7 @@ public final class Rewinds {
             // The rights may have ended during the planning.
             UndoScope scope = UndoScope.of(connection, folder, moment, undo, caller, now);
             Order order = new Order(folder, moment, Optional.of(scope.actor().id()));
-            return begin(scope.past(), order, folder, caller, now, same -> start.store(connection, space, steps));
+            return begin(scope.past(), order, folder, caller, now, _ -> start.store(connection, space, steps));
         }));
     }
 

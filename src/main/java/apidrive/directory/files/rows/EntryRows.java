@@ -121,7 +121,7 @@ public final class EntryRows {
 
     /** Waits for other changes of an entry, but lets them add to a folder. Throws FILE_NOT_FOUND if it is gone. */
     public static void lockForAnnotation(Connection connection, PathLookup.Found entry) throws SQLException {
-        if (Sql.first(connection, LOCK_FOR_ANNOTATION, row -> true, entry.space(), entry.last()).isEmpty()) {
+        if (Sql.first(connection, LOCK_FOR_ANNOTATION, _ -> true, entry.space(), entry.last()).isEmpty()) {
             throw PathLookup.notFound(entry.path());
         }
     }

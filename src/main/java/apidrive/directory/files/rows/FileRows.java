@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -203,7 +204,7 @@ public final class FileRows {
         }
         Map<String, String> metadata = new HashMap<>();
         Format.parseJson(json).members().forEach((key, value) -> metadata.put(key, value.toString()));
-        return metadata;
+        return Collections.unmodifiableMap(metadata);
     }
 
     public static String json(Map<String, String> metadata) {

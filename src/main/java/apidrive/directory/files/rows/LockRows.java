@@ -100,7 +100,7 @@ public final class LockRows {
 
     /** Whether there is a lock on a path, on any folder above it, or below it. */
     public static boolean isAnyAround(Connection connection, int space, FilePath path) throws SQLException {
-        return Sql.first(connection, ABOVE_OR_BELOW + " LIMIT 1", row -> true, space, path.toString(),
+        return Sql.first(connection, ABOVE_OR_BELOW + " LIMIT 1", _ -> true, space, path.toString(),
                 path.toString(), path.isFolder(), path.toString()).isPresent();
     }
 

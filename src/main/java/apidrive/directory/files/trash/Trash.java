@@ -337,7 +337,7 @@ public final class Trash {
         FilePath path = FilePath.parse(space, row.getString(2));
         return new Item(row.getLong(1), row.getBoolean(5) ? path.asFile() : path, Instants.instant(row, 3),
                 Instants.instant(row, 4), row.getBoolean(6), row.getBoolean(7), row.getObject(8, UUID.class),
-                Optional.ofNullable(row.getString(9)).filter(name -> VisibleLog.seesActors(caller, path)));
+                Optional.ofNullable(row.getString(9)).filter(_ -> VisibleLog.seesActors(caller, path)));
     }
 
     private Item item(String space, long number, Caller caller) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Precondition {
     /** Always true. */
-    Precondition NONE = current -> { };
+    Precondition NONE = _ -> { };
 
     /** Throws PRECONDITION_FAILED if the condition is false. {@code current} is empty if there is no such file. */
     void require(Optional<FileVersion> current);

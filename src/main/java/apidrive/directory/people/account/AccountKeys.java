@@ -126,8 +126,8 @@ public final class AccountKeys {
     }
 
     private static List<LastKey> lockLastKeys(Connection connection, UUID account) throws SQLException {
-        Sql.rows(connection, LOCK, row -> true, account);
-        Sql.rows(connection, LOCK_SPACES, row -> true, account);
+        Sql.rows(connection, LOCK, _ -> true, account);
+        Sql.rows(connection, LOCK_SPACES, _ -> true, account);
         return Sql.rows(connection, WITHOUT_OTHER_KEY, row -> new LastKey(row.getString(1), row.getBoolean(2)),
                 account);
     }

@@ -82,7 +82,7 @@ public final class AccountNames {
         String spelled = LowerCase.of(Normalizer.normalize(text, Normalizer.Form.NFKD)).replaceAll("\\p{M}", "")
                 .chars().mapToObj(AccountNames::spell).collect(joining());
         String name = CharMatcher.anyOf("._-").trimFrom(spelled.replaceAll("[^a-z0-9._]+", "-"));
-        return Optional.of(name.substring(0, Math.min(name.length(), MAX_DERIVED))).filter(any -> !name.isEmpty());
+        return Optional.of(name.substring(0, Math.min(name.length(), MAX_DERIVED))).filter(_ -> !name.isEmpty());
     }
 
     private static String spell(int letter) {

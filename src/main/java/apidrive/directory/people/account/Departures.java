@@ -138,7 +138,7 @@ public final class Departures {
      * @return false if the account is only disabled, because a job is still deleting its files; call again then
      */
     public boolean deleteWithFiles(Leaver leaver, Audit.Actor actor) {
-        return database.inTransaction(connection -> TimeLimit.extend(connection, TIMEOUT, same -> {
+        return database.inTransaction(connection -> TimeLimit.extend(connection, TIMEOUT, _ -> {
             Account person = lock(connection, leaver, actor);
             handOverLinks(connection, leaver, actor);
             AccountKeys.requireNoLastKeys(person, preview(connection, person).lastKeyOf());

@@ -62,7 +62,7 @@ public final class LdapAccounts {
 
     /** Throws FORBIDDEN unless the account is still linked. A change of the provider waits for the transaction. */
     public static void requireLinked(Connection connection, Account account) throws SQLException {
-        if (Sql.first(connection, IS_LINKED + "FOR NO KEY UPDATE OF provider", row -> true, account.id()).isEmpty()) {
+        if (Sql.first(connection, IS_LINKED + "FOR NO KEY UPDATE OF provider", _ -> true, account.id()).isEmpty()) {
             throw FORBIDDEN.because("single sign-on has just been changed or turned off");
         }
     }

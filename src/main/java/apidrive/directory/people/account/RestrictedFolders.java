@@ -204,7 +204,7 @@ public final class RestrictedFolders {
 
     private static FilePath place(Connection connection, FilePath top) throws SQLException {
         return Sql.first(connection, PLACE, row -> FilePath.parse(row.getString(1), row.getString(2)), top.space())
-                .filter(any -> top.isTop()).orElseThrow(() -> MALFORMED.because("this is not a restricted folder"));
+                .filter(_ -> top.isTop()).orElseThrow(() -> MALFORMED.because("this is not a restricted folder"));
     }
 
     private static String displayName(FilePath folder) {

@@ -62,7 +62,7 @@ public record Application(UUID id, String owner, String name, Optional<String> h
                     && uri.getFragment() == null && uri.getUserInfo() == null;
             boolean isHttps = "https".equals(uri.getScheme()) && uri.getHost() != null;
             return isPlain && (isHttps || LOOPBACK.matcher(text).find() || uri.getScheme().contains("."));
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             return false;
         }
     }

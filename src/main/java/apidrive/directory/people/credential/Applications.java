@@ -56,7 +56,7 @@ public final class Applications {
         database.autocommit(DirectoryRoom::read).requireNotFull();
         database.run(connection -> {
             UUID owner = Accounts.lock(connection, application.owner()).id();
-            if (Sql.rows(connection, OF_OWNER, row -> true, owner).size() >= MAX_PER_ACCOUNT) {
+            if (Sql.rows(connection, OF_OWNER, _ -> true, owner).size() >= MAX_PER_ACCOUNT) {
                 throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " applications; delete some");
             }
             Audit.recordSuccess(connection, actor, "create-application", application.name());

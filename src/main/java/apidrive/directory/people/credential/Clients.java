@@ -94,7 +94,7 @@ public record Clients(Database database) {
 
     /** Whether the device that had this app password must erase its files. */
     public boolean needsWipe(TokenText password) {
-        return database.first(FIND_WIPE, row -> true, password.hash()).isPresent();
+        return database.first(FIND_WIPE, _ -> true, password.hash()).isPresent();
     }
 
     /** Records that the device at this address has erased its files; returns false if it was not asked to. */

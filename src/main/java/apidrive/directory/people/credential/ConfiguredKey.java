@@ -85,7 +85,7 @@ public final class ConfiguredKey {
 
     private void choose(String member, Object value) {
         try {
-            policy.change(new Document().with(member, value), ACTOR, connection -> null);
+            policy.change(new Document().with(member, value), ACTOR, _ -> null);
         } catch (ProblemException e) {
             if (e.problem() != Problem.FIXED_BY_SETTING) {  // an explicit setting wins
                 throw e;

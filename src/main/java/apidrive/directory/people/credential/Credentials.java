@@ -121,7 +121,7 @@ public final class Credentials {
     public static void requireRoom(Connection connection, UUID session, UUID account) throws SQLException {
         DirectoryRoom.read(connection).requireNotExhausted();
         lockSession(connection, session);
-        if (Sql.rows(connection, OF_ACCOUNT, row -> true, account).size() >= MAX_PER_ACCOUNT) {
+        if (Sql.rows(connection, OF_ACCOUNT, _ -> true, account).size() >= MAX_PER_ACCOUNT) {
             throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " tokens, app passwords and keys; delete some");
         }
         // Credentials that have ended do not count above, so they must not pile up until the job deletes them.
@@ -188,7 +188,7 @@ public final class Credentials {
      * Throws UNAUTHENTICATED if it has ended.
      */
     public static void lockSession(Connection connection, UUID id) throws SQLException {
-        Sql.first(connection, LOCK_ACCOUNT_OF_SESSION, row -> true, id);
+        Sql.first(connection, LOCK_ACCOUNT_OF_SESSION, _ -> true, id);
         if (!Sql.exists(connection, LOCK_SESSION, id)) {
             throw UNAUTHENTICATED.because("your session has ended; sign in again");
         }

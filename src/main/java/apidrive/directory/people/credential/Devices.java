@@ -99,7 +99,7 @@ public final class Devices {
     /** Returns a request that waits for consent. Throws NOT_FOUND if it is forged, expired or allowed already. */
     public Request find(String signedRequest) {
         Verified verified = verify(signedRequest);
-        if (database.first(EXISTS, row -> true, verified.hash().id()).isPresent()) {
+        if (database.first(EXISTS, _ -> true, verified.hash().id()).isPresent()) {
             throw ended();
         }
         return verified.request();

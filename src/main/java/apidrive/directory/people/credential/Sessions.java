@@ -198,7 +198,7 @@ public final class Sessions {
     /** Opens a session for which the identity provider of this kind vouches; empty if the account is disabled. */
     public static Optional<Opened> openByProvider(Connection connection, Account account, String provider,
             Device device) throws SQLException {
-        Sql.first(connection, LOCK_ACCOUNT, row -> true, account.id());
+        Sql.first(connection, LOCK_ACCOUNT, _ -> true, account.id());
         Optional<Opened> opened = insert(connection, account.name(), account.id(), null, device);
         if (opened.isPresent()) {
             Sql.run(connection, SET_PROVIDER, provider, opened.get().secret().id());

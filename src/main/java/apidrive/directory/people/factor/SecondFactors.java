@@ -70,7 +70,7 @@ public final class SecondFactors {
 
     /** Whether the account of this session signs in with a password, which a second factor can protect. */
     public boolean isAvailable(UUID session) {
-        return database.first(USES_PASSWORD, row -> true, session).isPresent();
+        return database.first(USES_PASSWORD, _ -> true, session).isPresent();
     }
 
     /**

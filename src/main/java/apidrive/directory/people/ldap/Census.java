@@ -79,7 +79,7 @@ final class Census {
                 return Optional.of("The server cuts the list of groups after " + names.size() + ". " + RAISE_LIMIT);
             }
             return Optional.of("The server lists no group: nothing below %s matches %s."
-                    .formatted(settings.groupBase, settings.groupFilter)).filter(any -> names.isEmpty());
+                    .formatted(settings.groupBase, settings.groupFilter)).filter(_ -> names.isEmpty());
         }
 
         /** Returns a sentence if it is certain that the server has no such group. */
@@ -89,7 +89,7 @@ final class Census {
                     : names.stream().filter(group.name()::equalsIgnoreCase).findAny()
                             .map(name -> " Write '" + name + "'.");
             return Optional.of("The server lists no group '" + group.name() + "'." + hint.orElse(""))
-                    .filter(any -> isComplete && !group.isIn(all));
+                    .filter(_ -> isComplete && !group.isIn(all));
         }
     }
 }

@@ -144,7 +144,7 @@ final class LdapConnection implements AutoCloseable {
         for (int room = 0; room < MAX_ENTRIES && count.get() <= query.limit(); room += Math.max(size, 1)) {
             context.setRequestControls(
                     size == 0 ? null : new Control[] {new PagedResultsControl(size, cookie, Control.NONCRITICAL)});
-            read(query, SearchControls.SUBTREE_SCOPE, receiver.andThen(entry -> count.incrementAndGet()));
+            read(query, SearchControls.SUBTREE_SCOPE, receiver.andThen(_ -> count.incrementAndGet()));
             cookie = cookie();
             if (cookie == null) {
                 return true;
@@ -160,8 +160,8 @@ final class LdapConnection implements AutoCloseable {
     boolean exists(Query query) {
         try {
             context.setRequestControls(null);
-            return read(query, SearchControls.OBJECT_SCOPE, entry -> { }) > 0;
-        } catch (NameNotFoundException | PartialResultException e) {
+            return read(query, SearchControls.OBJECT_SCOPE, _ -> { }) > 0;
+        } catch (NameNotFoundException | PartialResultException _) {
             return false;
         } catch (NamingException e) {
             throw failure(socket, e);

@@ -41,7 +41,7 @@ public final class LdapJob implements Job {
     /** Begins again after a failure, a change of the settings, or a time in which another node had the job. */
     @Override
     public Duration step(Instant now) {
-        Optional<Comparison> earlier = running.filter(any -> lastStep.plus(INTERVAL).isAfter(now));
+        Optional<Comparison> earlier = running.filter(_ -> lastStep.plus(INTERVAL).isAfter(now));
         running = Optional.empty();
         lastStep = now;
         Optional<LdapProvider> provider = providers.findActive(LDAP).map(LdapProvider::new);

@@ -48,7 +48,7 @@ public record LdapRun(Instant at, int people, int groups, Optional<String> probl
     }
 
     static boolean isConfirmed(Database database, String removal) {
-        return database.first(IS_CONFIRMED, row -> true, removal).isPresent();
+        return database.first(IS_CONFIRMED, _ -> true, removal).isPresent();
     }
 
     void store(Database database) {

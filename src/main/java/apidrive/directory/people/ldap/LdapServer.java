@@ -90,7 +90,7 @@ final class LdapServer implements AutoCloseable {
         for (int depth = 0; filter.isPresent() && depth < MAX_DEPTH && groups.size() <= Person.MAX_GROUPS; depth++) {
             List<LdapEntry> added = new ArrayList<>();
             if (!searchGroups(Filters.both(settings.groupFilter, filter.get()), settings.dialect.nestingAttributes(),
-                    ONE_PERSON, entry -> group(entry).filter(groups::add).ifPresent(any -> added.add(entry)))) {
+                    ONE_PERSON, entry -> group(entry).filter(groups::add).ifPresent(_ -> added.add(entry)))) {
                 throw new LdapFailure("The server lists only some of the groups of " + person.name() + ".");
             }
             filter = settings.dialect.hasSubgroup(added);

@@ -76,7 +76,7 @@ public final class LdapSetup {
         LdapCheck.Result result = check(provider, Optional.empty(), Optional.empty(), actor);
         List<CheckStep> steps = result.steps();
         if (!CheckStep.havePassed(steps)) {
-            throw MALFORMED.because("the settings fail the test. " + steps.get(steps.size() - 1).detail());
+            throw MALFORMED.because("the settings fail the test. " + steps.getLast().detail());
         }
         providers.save(provider.stored().following(result.groups()), actor);
     }
@@ -136,7 +136,7 @@ public final class LdapSetup {
         AtomicReference<Optional<String>> refusal = new AtomicReference<>();
         throttle.attempt("account " + LowerCase.of(name), Secret.random(), actor.client(), Admission.NONE, () -> {
             refusal.set(attempt.get());
-            return Optional.of(name).filter(any -> refusal.get().isEmpty());
+            return Optional.of(name).filter(_ -> refusal.get().isEmpty());
         });
         return refusal.get();
     }

@@ -54,7 +54,7 @@ final class Removal {
             parts.add("end %s of %s memberships (of %s)".formatted(ending, memberships, LdapCheck.list(losers)));
         }
         return Optional.of("Following the server would " + String.join(" and ", parts) + ".")
-                .filter(any -> isLarge(gone.size(), people) || isLarge(ending, memberships));
+                .filter(_ -> isLarge(gone.size(), people) || isLarge(ending, memberships));
     }
 
     /** Identifies exactly these people and memberships, so that a confirmation covers no others. */

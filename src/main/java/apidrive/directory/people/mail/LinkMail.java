@@ -35,7 +35,7 @@ public record LinkMail(Database database, Shares shares, Mailer mailer, LoginThr
     public Optional<String> send(UUID id, String address, Caller caller) {
         String to = Account.requireEmail(address);
         Share link = shares.requireOwn(caller, id);
-        String secret = shares.secret(link, caller).filter(any -> link.state() == ShareState.ACTIVE)
+        String secret = shares.secret(link, caller).filter(_ -> link.state() == ShareState.ACTIVE)
                 .orElseThrow(() -> FORBIDDEN.because("you can send only your own links, and only while they work"));
         throttle.countMailFrom(caller.account().orElseThrow());
         Optional<String> failure = mailer.send(write(link, secret, to));

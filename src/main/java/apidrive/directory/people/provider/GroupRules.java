@@ -60,7 +60,7 @@ public record GroupRules(Optional<Group> required, Optional<Group> administrator
     }
 
     private static Optional<String> name(Document body, String member) {
-        return body.get(member).filter(value -> !value.toString().isBlank()).map(value -> body.text(member)
+        return body.get(member).filter(value -> !value.toString().isBlank()).map(_ -> body.text(member)
                 .map(String::strip).filter(text -> Person.isText(text, Person.MAX_TEXT))
                 .orElseThrow(() -> MALFORMED.because(member + " must have 1 to " + Person.MAX_TEXT + " characters")));
     }

@@ -62,7 +62,7 @@ public final class ProviderAccounts {
      * name or address. In the last cases, the person waits in {@link ProviderLinks#all} for an administrator.
      */
     public Account admit(Provider provider, Person person, String client) {
-        if (database.first(IS_CLAIMED, row -> true).isEmpty()) {
+        if (database.first(IS_CLAIMED, _ -> true).isEmpty()) {
             throw FORBIDDEN.because("this drive has no account yet; create the first one with the admin link");
         }
         if (!provider.groups().admits(person.groups())) {

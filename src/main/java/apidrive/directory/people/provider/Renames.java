@@ -58,7 +58,7 @@ final class Renames {
             throws SQLException {
         String wanted = Names.ofPerson(person);
         Optional<String> name = Link.find(connection, provider.kind(), person.subject())
-                .filter(any -> !person.name().equals(person.subject()))
+                .filter(_ -> !person.name().equals(person.subject()))
                 .filter(link -> !Names.ofPerson(link.person()).equals(wanted))
                 .filter(Renames::hasNameOfProvider).flatMap(Link::account);
         return name.isPresent() && (AccountNames.mayRegister(connection, wanted)

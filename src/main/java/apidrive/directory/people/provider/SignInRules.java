@@ -108,7 +108,7 @@ public final class SignInRules {
 
     /** Whether credentials pause at this provider, and its last check is {@link #CHECK_INTERVAL} old. */
     public boolean needsCheck(ProviderKind kind, Instant now) {
-        return database.first(NEEDS_CHECK, row -> true, kind.text(), now.minus(CHECK_INTERVAL), now).isPresent();
+        return database.first(NEEDS_CHECK, _ -> true, kind.text(), now.minus(CHECK_INTERVAL), now).isPresent();
     }
 
     /** Counts the time since the last check, and pauses the accounts that are overdue, if the provider works. */

@@ -124,7 +124,7 @@ public final class Passwords {
 
     /** Throws FORBIDDEN unless the password is right or, without one, the client has signed in within five minutes. */
     public void confirmUnlessRecent(Identity identity, Optional<String> password, String client) {
-        password.ifPresentOrElse(text -> confirm(identity, text, client), () -> requireRecent(identity, any -> true));
+        password.ifPresentOrElse(text -> confirm(identity, text, client), () -> requireRecent(identity, _ -> true));
     }
 
     /**

@@ -160,7 +160,7 @@ public final class Catalog {
     private Page<FileVersion> olderVersions(EntryId file, FileVersion current, int after, Instant start) {
         String name = current.object().label().fileName().orElseThrow();
         return database.inSnapshot(connection -> {
-            PageBuilder<FileVersion> page = new PageBuilder<>(VERSIONS_PAGE, version -> 0);  // all share one name
+            PageBuilder<FileVersion> page = new PageBuilder<>(VERSIONS_PAGE, _ -> 0);  // all share one name
             return page.read(connection, OLDER_VERSIONS, row -> FileRows.version(row, name), file.space(),
                     file.entry(), after, current.number(), start, page.wanted());
         });

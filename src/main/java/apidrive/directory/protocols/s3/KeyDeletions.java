@@ -136,7 +136,7 @@ public final class KeyDeletions {
             deleteVersion(change, key, history(change, key, file), item.get());
         }
         Found found = file.found();
-        Optional<String> added = marker.filter(id -> deletion.versionId().isEmpty());
+        Optional<String> added = marker.filter(_ -> deletion.versionId().isEmpty());
         Event event = Event.of(outcome(change, deletion, found, version), EntryPath.of(found)).withRemoval(
                 deletion.versionId().or(() -> added).map(id -> new Event.Removal(id, added.isPresent())));
         change.log(ruleId.map(id -> event.withDetail("rule " + id)).orElse(event));

@@ -154,7 +154,7 @@ record KeyHistory(Connection connection, Bucket bucket, String key, long entry) 
 
     /** Gives {@code selector} the versions, the newest first, until it has returned more than {@code limit} values. */
     <T> Page<T> select(Function<KeyVersion, Optional<T>> selector, int limit) throws SQLException {
-        return new PageBuilder<T>(PageLimit.ofAnswer(limit), value -> 0).readPresent(connection, ALL,
+        return new PageBuilder<T>(PageLimit.ofAnswer(limit), _ -> 0).readPresent(connection, ALL,
                 row -> selector.apply(item(row).version()), bucket.space(), entry, bucket.space(), bucket.entry(), key,
                 Integer.MAX_VALUE);
     }

@@ -36,7 +36,7 @@ public final class KeyListing {
         return page(space, name, caller, wanted, (connection, bucket, query) -> {
             Page<ListedKey> rows = new KeyWalk(connection, bucket, query).current();
             return new Page<>(rows.items().stream().map(row -> new Line<>(row.name(),
-                    Optional.of(row).filter(any -> row.entry() != KeyHistory.NO_ENTRY))).toList(),
+                    Optional.of(row).filter(_ -> row.entry() != KeyHistory.NO_ENTRY))).toList(),
                     rows.hasMore());
         });
     }

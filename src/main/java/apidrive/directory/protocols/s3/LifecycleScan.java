@@ -75,7 +75,7 @@ record LifecycleScan(UUID id, String space, String bucketName, Bucket bucket, In
             }
         }
         boolean isLastPage = !keys.hasMore() && read.size() == keys.items().size();
-        return new Batch(expired, isLastPage ? prefix + FileName.AFTER_ALL : read.get(read.size() - 1).getKey(),
+        return new Batch(expired, isLastPage ? prefix + FileName.AFTER_ALL : read.getLast().getKey(),
                 false);
     }
 

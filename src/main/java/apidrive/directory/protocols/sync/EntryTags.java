@@ -28,7 +28,7 @@ public final class EntryTags {
     /** Returns the entry's tags, sorted. A space without tags costs one statement in all. Checks no rights. */
     public List<String> of(Resource resource) {
         boolean hasTags = spaceHasTags.computeIfAbsent(resource.path().space(),
-                space -> database.first(ANY, row -> true, space).isPresent());
+                space -> database.first(ANY, _ -> true, space).isPresent());
         if (hasTags && !byEntry.containsKey(resource.id())) {
             byEntry.clear();
             database.rows(OF_NEXT, row -> Map.entry(row.getLong(1), Sql.list(row, "tags", String.class)),

@@ -102,7 +102,7 @@ final class MountedFolders {
                 added.merge(mount.folder().first(depth),
                         new FolderTotal(inside.bytes(), inside.files(), tag, inside.changedAt()), MountedFolders::sum);
             }
-            byFolder.computeIfAbsent(mount.folder(), folder -> new LinkedHashMap<>()).put(mount.name(), mount);
+            byFolder.computeIfAbsent(mount.folder(), _ -> new LinkedHashMap<>()).put(mount.name(), mount);
             all.add(mount);
         }
         return added.getOrDefault(FilePath.parse(space, ""), FolderTotal.EMPTY);

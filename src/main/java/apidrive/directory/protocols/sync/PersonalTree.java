@@ -59,7 +59,7 @@ public final class PersonalTree {
 
     /** For the desktop app, listings say that a mount may be deleted only when {@link ListedMounts} allows it. */
     public PersonalTree(Database database, Caller caller, boolean isDesktop) {
-        this.listed = caller.credential().filter(any -> isDesktop).map(app -> new ListedMounts(database, app));
+        this.listed = caller.credential().filter(_ -> isDesktop).map(app -> new ListedMounts(database, app));
         this.database = database;
         this.resources = new Resources(database);
         this.caller = caller.withoutAdministration();
@@ -238,7 +238,7 @@ public final class PersonalTree {
         Map<TreeQuery.Top, Mount> waiting = new LinkedHashMap<>();
         layout.mountsIfNeeded().ifPresent(mounts -> mounts.in(folder.resource().path()).values()
                 .forEach(mount -> waiting.put(topOf(mount.target().orElseThrow()), mount)));
-        Predicate<TreeEntry> mayDelete = waiting.isEmpty() ? any -> true : recordListing(folder);
+        Predicate<TreeEntry> mayDelete = waiting.isEmpty() ? _ -> true : recordListing(folder);
         resources.forEachById(waiting.values().stream().map(Mount::id).toList(), caller, found -> {
             Mount mount = waiting.remove(new TreeQuery.Top(found.path().space(), found.id()));
             if (mount != null) {
@@ -256,7 +256,7 @@ public final class PersonalTree {
     /** Returns which mounts in a folder the app can safely delete. */
     private Predicate<TreeEntry> recordListing(TreeEntry folder) {
         if (listed.isEmpty()) {
-            return any -> true;
+            return _ -> true;
         }
         MountedFolders mounts = layout.mounts();
         Map<Long, Long> known =

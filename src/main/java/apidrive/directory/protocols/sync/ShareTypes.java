@@ -77,7 +77,7 @@ public final class ShareTypes {
 
     private void add(ResultSet row) throws SQLException {
         Shared shared = byEntry.computeIfAbsent(row.getLong("entry"),
-                entry -> new Shared(EnumSet.noneOf(ShareType.class), new ArrayList<>()));
+                _ -> new Shared(EnumSet.noneOf(ShareType.class), new ArrayList<>()));
         Optional<ShareType> type = Optional.ofNullable(row.getString("type")).map(ShareType::valueOf);
         type.ifPresent(shared.types()::add);
         if (row.getString("name") != null) {

@@ -124,7 +124,7 @@ public record SyncUploads(Directory directory, Database database) {
 
     /** Adds stored bytes as a part, which replaces an earlier part of this name. Throws MALFORMED. */
     public Multipart.Part putPart(Multipart upload, String name, VersionDraft bytes, Caller caller) {
-        return putPart(upload, name, bytes, caller, connection -> { });
+        return putPart(upload, name, bytes, caller, _ -> { });
     }
 
     private Multipart.Part putPart(Multipart upload, String name, VersionDraft bytes, Caller caller,
@@ -205,7 +205,7 @@ public record SyncUploads(Directory directory, Database database) {
         }
         Multipart upload = MultipartRows.get(connection, space.get(), id, caller, now);
         Found file = PathLookup.find(connection, file(upload), caller);
-        return Optional.of(upload).filter(any -> file.rights().has(file.rightToWrite()));
+        return Optional.of(upload).filter(_ -> file.rights().has(file.rightToWrite()));
     }
 
     private static void requireSize(Connection connection, Multipart upload, long offset) throws SQLException {

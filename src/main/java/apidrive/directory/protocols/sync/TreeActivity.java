@@ -62,7 +62,7 @@ public record TreeActivity(Database database, PersonalTree tree) {
     public List<Item> of(TreeEntry entry, long before, int limit) {
         Map<String, List<Long>> tops = new HashMap<>();
         tree.tops(entry.path())
-                .forEach(top -> tops.computeIfAbsent(top.space(), any -> new ArrayList<>()).add(top.entry()));
+                .forEach(top -> tops.computeIfAbsent(top.space(), _ -> new ArrayList<>()).add(top.entry()));
         List<String> own = tree.spaces().stream().filter(tops::containsKey).toList();
         List<String> shared = tops.keySet().stream().filter(space -> !own.contains(space)).toList();
         own.forEach(space -> Fold.catchUp(database, space));
@@ -100,12 +100,12 @@ public record TreeActivity(Database database, PersonalTree tree) {
 
     private Item item(Row row, Map<String, String> names) {
         LoggedChange change = row.change();
-        Optional<String> actorName = change.actor().filter(any -> change.ids().account().isPresent())
+        Optional<String> actorName = change.actor().filter(_ -> change.ids().account().isPresent())
                 .map(actor -> names.computeIfAbsent(actor,
                         name -> database.autocommit(connection -> Recipients.displayName(connection, name))));
         return new Item(row.number(), change, actorName,
                 change.path().flatMap(path -> tree.pathOf(FilePath.parse(row.space(), path), row.entries())),
-                change.oldPath().filter(any -> change.action() == Action.MOVE)
+                change.oldPath().filter(_ -> change.action() == Action.MOVE)
                         .flatMap(path -> tree.pathOf(FilePath.parse(row.space(), path), row.oldEntries())));
     }
 }

@@ -45,7 +45,7 @@ record TokenRoutes(AuthParts parts) {
         call.requireSameOrigin();
         Input input = Input.of(call);
         return parts.passwords().signIn(input.required("username", "email", "name"), input.required("password"),
-                Optional.empty(), parts.authenticator().device(call.request(), kind), account -> false,
+                Optional.empty(), parts.authenticator().device(call.request(), kind), _ -> false,
                 RequestScope.admission(call.request()));
     }
 

@@ -49,7 +49,7 @@ final class EntryDocuments {
         Map<String, Long> counts = new TreeMap<>();
         file.pieces().forEach((store, count) -> counts.merge(store.isEmpty() ? PROVIDER : store, count, Long::sum));
         if (counts.isEmpty()) {
-            counts.put(PROVIDER, (file.current().object().size() + Chunk.MAX_BYTES - 1) / Chunk.MAX_BYTES);
+            counts.put(PROVIDER, Math.ceilDiv(file.current().object().size(), Chunk.MAX_BYTES));
         }
         Document document = new Document();
         counts.forEach(document::with);

@@ -40,7 +40,7 @@ record FileBytes(FilesParts parts) {
         FilePath folder = drive.caller().limit().path().filter(top::contains).orElse(top);
         Upload upload = content(call, body, body.fileName().orElse(""));
         drive.store(drive.checkNewFile(folder, upload.length()), upload)
-                .commit(draft -> drive.commit(path.get(), draft, current -> body.checkFields()));
+                .commit(draft -> drive.commit(path.get(), draft, _ -> body.checkFields()));
         return parts.catalog().get(path.get(), call.caller());
     }
 

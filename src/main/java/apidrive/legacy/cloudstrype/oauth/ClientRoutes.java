@@ -60,7 +60,7 @@ public record ClientRoutes(Applications applications, Grants grants, Credentials
     private static String decode(String text) {
         try {
             return URLDecoder.decode(text, UTF_8);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return text;  // matches no id or secret
         }
     }

@@ -38,16 +38,16 @@ final class Election {
 
     private Optional<Server> winner(Duration sinceClosed) {
         List<Server> standbys = closed.recordedStandbys();
-        Optional<Server> again = Optional.of(old).filter(server -> isOldPrimaryIntact());
+        Optional<Server> again = Optional.of(old).filter(_ -> isOldPrimaryIntact());
         if (closed.protection() != Protection.FULL) {
             return again;
         }
         if (standbys.stream().anyMatch(standby -> standby.report().isEmpty())) {
-            return again.filter(server -> sinceClosed.compareTo(REPORT_TIME) >= 0);
+            return again.filter(_ -> sinceClosed.compareTo(REPORT_TIME) >= 0);
         }
         // A sole standby could confirm nothing until the old primary is cloned again.
         boolean prefersOld = ending.cause() == Cause.RESTART && standbys.size() == 1;
-        return again.filter(server -> prefersOld).or(() -> standbys.stream().max(rank()));
+        return again.filter(_ -> prefersOld).or(() -> standbys.stream().max(rank()));
     }
 
     /**

@@ -68,7 +68,7 @@ final class PrimaryRules {
                 .filter(old -> old.confirmers().equals(wanted))
                 .or(() -> Optional.of(new Mark(wanted, primary.position())));
         for (Server server : roster.servers()) {
-            absences.put(server.id(), timers.computeIfAbsent(server.id(), id -> new Timer())
+            absences.put(server.id(), timers.computeIfAbsent(server.id(), _ -> new Timer())
                     .update(!primary.standbys().containsKey(server.id()), nanos));
         }
     }

@@ -28,7 +28,7 @@ final class Voters {
         Roster joined = roster.with(Server.joining(id, seen.address()));
         Optional<Server> replaced = first(staying, server -> server.address().isSameMachine(seen.address()));
         if (seen.intent() != Intent.STAY) {
-            return replaced.filter(server -> seen.intent() == Intent.DRAIN)
+            return replaced.filter(_ -> seen.intent() == Intent.DRAIN)
                     .map(server -> roster.with(server.withLeaving(true)));
         }
         if (replaced.isEmpty() && staying.size() < WANTED) {

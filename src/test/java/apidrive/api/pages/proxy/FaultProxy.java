@@ -74,7 +74,7 @@ public final class FaultProxy implements AutoCloseable {
                 }
             });
             answer(exchange, response.statusCode(), response.body());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             exchange.close();
         }
     }

@@ -82,7 +82,7 @@ public final class TcpProxy implements AutoCloseable {
                 Socket client = listener.accept();
                 open.add(client);
                 threads.execute(() -> connect(client));
-            } catch (IOException e) {
+            } catch (IOException _) {
                 disconnect();
             }
         }
@@ -95,7 +95,7 @@ public final class TcpProxy implements AutoCloseable {
             upstream.setSendBufferSize(SEND_BUFFER_BYTES);
             threads.execute(() -> forward(upstream, client, false));
             forward(client, upstream, true);
-        } catch (IOException e) {
+        } catch (IOException _) {
             closeSocket(client);  // the node is down
         }
     }
@@ -103,7 +103,7 @@ public final class TcpProxy implements AutoCloseable {
     private void forward(Socket from, Socket to, boolean isToNode) {
         try {
             copy(from.getInputStream(), to.getOutputStream(), isToNode);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // one side has disconnected; the finally block closes the other
         } finally {
             Threads.sleep(Duration.ofMillis(isToNode ? lag : 0));

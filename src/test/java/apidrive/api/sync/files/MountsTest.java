@@ -65,7 +65,7 @@ class MountsTest extends TwoPeople {
         write(ada, "Other/file");
         shareWithBob("Other/");
 
-        assertThat(IntStream.range(0, 8).parallel().mapToObj(any -> names("")))
+        assertThat(IntStream.range(0, 8).parallel().mapToObj(_ -> names("")))
                 .containsOnly(Set.of(teamFolder, "Work/", "Project/", "Other/"));
     }
 

@@ -200,7 +200,7 @@ class TreeRoutesTest extends TwoPeople {
 
         try {
             assertThat(ada.propfind(ada.base(), "1", TAG).status()).isNotEqualTo(207);
-        } catch (UncheckedIOException e) {
+        } catch (UncheckedIOException _) {
             assertThat(ada.property("own", TAG)).as("only that connection was closed").isNotEmpty();
         }
     }

@@ -82,7 +82,7 @@ class LoginTest {
         flow.allow(browser).ok();
         assertThat(rowsWith(flow.token())).isZero();
 
-        assertThat(TestClient.concurrently(6, i -> flow.poll().status())).containsOnlyOnce(200).containsOnly(200, 404);
+        assertThat(TestClient.concurrently(6, _ -> flow.poll().status())).containsOnlyOnce(200).containsOnly(200, 404);
         flow.allow(browser).is(404);
         browser.json("POST", DEVICES + "/check", "Request", flow.request()).is(404);
         String password = connect();
@@ -94,7 +94,7 @@ class LoginTest {
         LoginFlow first = LoginFlow.start(app);
         long before = rowsWith("");
 
-        IntStream.range(0, 20).forEach(i -> LoginFlow.start(app).poll().is(404));
+        IntStream.range(0, 20).forEach(_ -> LoginFlow.start(app).poll().is(404));
 
         assertThat(rowsWith("")).isEqualTo(before);
         first.allow(browser).ok();

@@ -240,7 +240,7 @@ class MemberTableTest {
 
         List<NodeId> listed = new ArrayList<>();
         for (List<Member> page = table.page(NodeId.LOWEST, 77); !page.isEmpty();
-                page = table.page(listed.get(listed.size() - 1), 77)) {
+                page = table.page(listed.getLast(), 77)) {
             page.forEach(member -> listed.add(member.id()));
         }
         assertThat(listed).containsExactlyElementsOf(model.keySet());

@@ -38,7 +38,7 @@ public final class SingleNode {
 
     /** Knows the nodes of these keys, at sequence 1. */
     public SingleNode(int key, int... known) {
-        this(key, SimNode.profile(key), 0, url -> true, known);
+        this(key, SimNode.profile(key), 0, _ -> true, known);
     }
 
     SingleNode(int key, Profile profile, long lastSequence, Predicate<URI> mayBeCalled, int... known) {

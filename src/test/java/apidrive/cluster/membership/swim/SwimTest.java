@@ -269,9 +269,9 @@ class SwimTest {
 
     @Test
     void a_restart_reuses_an_unchanged_announcement() {
-        assertThat(new SingleNode(0, SimNode.profile(0), 1, url -> true, 0).self()).isEqualTo(announcement(0, 1));
-        assertThat(new SingleNode(0, SimNode.profile(0), 8, url -> true, 0).self().sequence()).isEqualTo(9);
-        assertThat(new SingleNode(0, SimNode.profile(0).withState(AnnouncedState.READ_ONLY), 1, url -> true, 0)
+        assertThat(new SingleNode(0, SimNode.profile(0), 1, _ -> true, 0).self()).isEqualTo(announcement(0, 1));
+        assertThat(new SingleNode(0, SimNode.profile(0), 8, _ -> true, 0).self().sequence()).isEqualTo(9);
+        assertThat(new SingleNode(0, SimNode.profile(0).withState(AnnouncedState.READ_ONLY), 1, _ -> true, 0)
                 .self().sequence()).isEqualTo(2);
     }
 
@@ -284,7 +284,7 @@ class SwimTest {
 
         Profile moved = new Profile(URI.create("http://elsewhere.example/"), "", "", 1, 1, false,
                 AnnouncedState.ACTIVE, "");
-        SingleNode other = new SingleNode(0, moved, 0, url -> true, 1);
+        SingleNode other = new SingleNode(0, moved, 0, _ -> true, 1);
         other.receivePing(1, new Rumour.Announced(announcement(0, 50)));
         assertThat(other.self().sequence()).isEqualTo(51);
         assertThat(other.self().profile()).isEqualTo(moved);

@@ -155,9 +155,9 @@ class ReplicaCodecTest {
         for (int i = 0; i < MUTANTS; i++) {
             byte[] mutant = mutant(bodies.get(random.nextInt(bodies.size())));
             for (Consumer<byte[]> reader : readers) {
-                long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
+                long before = threads.getCurrentThreadAllocatedBytes();
                 tryDecode(reader, mutant);
-                long took = threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
+                long took = threads.getCurrentThreadAllocatedBytes() - before;
                 assertThat(took).as("mutant %d of %d bytes", i, mutant.length)
                         .isLessThan(BYTES_PER_READ + mutant.length * BYTES_PER_BYTE);
             }

@@ -53,7 +53,7 @@ class ReplicatedWriterTest {
     private Instant now = Instant.parse("2030-01-01T12:00:00Z");
     private final ReplicatedWriter writer = new ReplicatedWriter(network, null, this::replicaStore,
             new MemoryHealQueue(), MONTH, () -> now, calls::add,
-            delayed::add, hedge -> { });
+            delayed::add, _ -> { });
 
     @Test
     void sends_each_copy_once_and_hints_to_the_first_replica() {
@@ -156,11 +156,11 @@ class ReplicatedWriterTest {
             }
             if (method.getName().equals("acknowledgeHints")) {
                 ((List<?>) arguments[0])
-                        .forEach(made -> hintAcks.computeIfAbsent(node, one -> new ArrayList<>()).add((HintAck) made));
+                        .forEach(made -> hintAcks.computeIfAbsent(node, _ -> new ArrayList<>()).add((HintAck) made));
                 return null;
             }
             Replica replica = (Replica) ((List<?>) arguments[0]).get(0);
-            sent.computeIfAbsent(node, one -> new ArrayList<>()).add(replica);
+            sent.computeIfAbsent(node, _ -> new ArrayList<>()).add(replica);
             now = now.plus(CALL);
             if (broken.contains(node) || failingAfterOneCall.contains(node) && sent.get(node).size() > 1) {
                 throw Problem.PEER_FAILED.because("broken");

@@ -118,7 +118,7 @@ class BusyPoolTest {
     }
 
     private List<CompletableFuture<Void>> occupy(Database through) {
-        return Stream.generate(() -> CompletableFuture.runAsync(() -> through.run(connection -> end.join()), threads))
+        return Stream.generate(() -> CompletableFuture.runAsync(() -> through.run(_ -> end.join()), threads))
                 .limit(CONNECTIONS).toList();
     }
 

@@ -35,7 +35,7 @@ final class InstalledPostgres {
     void start() throws Exception {
         run("pg_ctl start --log log --options '-c fsync=off -c wal_keep_size=64 -c unix_socket_directories='");
         Database postgres = new Database(source("postgres", "postgres"));
-        await().until(() -> postgres.first("SELECT WHERE NOT pg_is_in_recovery()", row -> true).isPresent());
+        await().until(() -> postgres.first("SELECT WHERE NOT pg_is_in_recovery()", _ -> true).isPresent());
     }
 
     void stop() throws Exception {

@@ -22,7 +22,7 @@ record SameDatabase(TestDatabase database, DataSource pool, ConnectionQueue queu
     DirectoryConnection connect(NodeId node) {
         DirectoryConnection directory = new DirectoryConnection(this, new DirectoryCheck(this, node,
                 new KnownDirectory(new Database(database.runner())), new MasterKey(KeyRing.of(new byte[32]))),
-                new DamageWatch(cause -> { }), new Activity(System::nanoTime));
+                new DamageWatch(_ -> { }), new Activity(System::nanoTime));
         directory.start();
         return directory;
     }

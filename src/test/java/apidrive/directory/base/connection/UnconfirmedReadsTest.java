@@ -63,7 +63,7 @@ class UnconfirmedReadsTest {
     void a_transaction_that_still_runs_is_not_confirmed() {
         UnconfirmedReads reads = UnconfirmedReads.track(tracked);
         read();
-        tracked.run(connection -> old.endedReads().confirm(old.started()));
+        tracked.run(_ -> old.endedReads().confirm(old.started()));
         primary = next;
 
         assertThatThrownBy(reads::confirm).matches(Problem.DIRECTORY_UNAVAILABLE::matches);
@@ -74,7 +74,7 @@ class UnconfirmedReadsTest {
         UnconfirmedReads reads = UnconfirmedReads.track(tracked);
         CompletableFuture.runAsync(() -> {
             try (UnconfirmedReads.Others others = UnconfirmedReads.forOthers()) {
-                tracked.run(connection -> others.add(reads));
+                tracked.run(_ -> others.add(reads));
             }
         }).join();
         primary = next;
@@ -83,7 +83,7 @@ class UnconfirmedReadsTest {
     }
 
     private void read() {
-        tracked.first("SELECT", row -> true);
+        tracked.first("SELECT", _ -> true);
     }
 
     private Connection open() throws SQLException {

@@ -79,7 +79,7 @@ class PasswordThrottleTest extends RowsOnly {
 
     @Test
     void concurrent_right_passwords_neither_pause_nor_fail() throws InterruptedException {
-        IntStream.range(0, 40).forEach(number -> start("link", OFFICE, true));
+        IntStream.range(0, 40).forEach(_ -> start("link", OFFICE, true));
         endTries();
 
         assertThat(checked).hasSize(40);
@@ -89,7 +89,7 @@ class PasswordThrottleTest extends RowsOnly {
     @Test
     void concurrent_guesses_gain_nothing_and_addresses_take_turns() throws InterruptedException {
         endOfPauses = new CountDownLatch(1);
-        IntStream.range(0, 40).forEach(number -> start("ada", GUESSER, false));
+        IntStream.range(0, 40).forEach(_ -> start("ada", GUESSER, false));
         awaitWaiting(35);
         assertThat(checked).hasSize(5);
         checked.clear();
@@ -105,7 +105,7 @@ class PasswordThrottleTest extends RowsOnly {
     void after_five_typos_a_whole_office_gets_in_with_one_pause() throws InterruptedException {
         endOfPauses = new CountDownLatch(1);
         guessFiveTimes("link", OFFICE);
-        IntStream.range(0, 40).forEach(number -> start("link", OFFICE, true));
+        IntStream.range(0, 40).forEach(_ -> start("link", OFFICE, true));
         awaitWaiting(40);
 
         endTries();
@@ -118,7 +118,7 @@ class PasswordThrottleTest extends RowsOnly {
     void a_program_with_an_old_password_delays_its_office_by_one_try() throws InterruptedException {
         endOfPauses = new CountDownLatch(1);
         guessFiveTimes("link", OFFICE);
-        IntStream.range(0, 16).forEach(number -> start("link", OFFICE, "old"));
+        IntStream.range(0, 16).forEach(_ -> start("link", OFFICE, "old"));
         awaitWaiting(16);
         start("link", OFFICE, true);
         awaitWaiting(17);
@@ -141,7 +141,7 @@ class PasswordThrottleTest extends RowsOnly {
     }
 
     private void guessFiveTimes(String target, String client) {
-        IntStream.range(0, 5).forEach(number -> attempt(target, client, false));
+        IntStream.range(0, 5).forEach(_ -> attempt(target, client, false));
     }
 
     private void start(String target, String client, boolean isRight) {

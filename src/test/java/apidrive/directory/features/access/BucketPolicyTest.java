@@ -81,7 +81,7 @@ class BucketPolicyTest {
     }
 
     private static List<Grant> read(String policy) {
-        return new BucketPolicy("b", name -> Optional.of("account " + name).filter(any -> name.equals("bob")))
+        return new BucketPolicy("b", name -> Optional.of("account " + name).filter(_ -> name.equals("bob")))
                 .read(policy.replace('\'', '"'));
     }
 }

@@ -149,7 +149,7 @@ class SharedPinsTest extends RowsOnly {
         empty("ada");
         empty("bob");
 
-        owner.run(connection -> new DumpRestore(dump).run(connection, TestDatabase.RUNNER, bytes -> { }));
+        owner.run(connection -> new DumpRestore(dump).run(connection, TestDatabase.RUNNER, _ -> { }));
         owner.run(connection -> Adoption.adopt(connection, 2, Duration.ZERO, "test"));
 
         assertThat(database.texts("SELECT pin FROM directory.revived_pin")).hasSize(PINS);

@@ -108,7 +108,7 @@ class NewsTest {
         TestClient cy = person("cy");
         cy.write(FILES + "cy/Inbox/", "");
         String link = createLink(cy, "cy/Inbox/", "Rights", List.of("add"));
-        IntStream.range(0, 20).forEach(i -> stranger.put(link + "/cv", "text", "Apidrive-Sender", "Kim").is(201));
+        IntStream.range(0, 20).forEach(_ -> stranger.put(link + "/cv", "text", "Apidrive-Sender", "Kim").is(201));
 
         assertThat(mailsAfter(3, "cy")).singleElement().asString()
                 .contains("20 files have arrived in the folder “Inbox” from “Kim”.");

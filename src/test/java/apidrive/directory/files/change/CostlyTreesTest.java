@@ -110,7 +110,7 @@ class CostlyTreesTest {
         Policies open = new Policies(runner, SmallNetwork.SELF,
                 ConfigReader.read(Settings.of(new Properties(), Map.of())), true);
         Query query = new Query(Terms.parse("report"), Set.of(Query.Field.NAMES), Optional.empty(), Filter.NONE);
-        return new Search(through, open, id -> false)
+        return new Search(through, open, _ -> false)
                 .find(query, ADMIN.withSubject(Subjects.EVERYBODY), Cursor.FIRST, 50);
     }
 

@@ -73,7 +73,7 @@ class EncryptionRuleTest {
 
     @Test
     void refuses_a_forbidden_action_that_logs_nothing() {
-        assertRefused(() -> directory.run(Action.SHARE, KEY.path(), CALLER, change -> { }));
+        assertRefused(() -> directory.run(Action.SHARE, KEY.path(), CALLER, _ -> { }));
     }
 
     @Test

@@ -162,7 +162,7 @@ class SharedSpaceTest {
     }
 
     private void steps(int count) {
-        IntStream.range(0, count).forEach(i -> cleanup.step(now));
+        IntStream.range(0, count).forEach(_ -> cleanup.step(now));
     }
 
     private void delete(FilePath path, Caller caller) {

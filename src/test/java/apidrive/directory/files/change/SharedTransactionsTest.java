@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 /** Changes that share a transaction get the results that they would get alone. */
 class SharedTransactionsTest extends RowsOnly {
     private static final String FILES = "SELECT key FROM directory.entry WHERE version IS NOT NULL";
-    private static final Precondition IS_NEW = current -> current.ifPresent(any -> {
+    private static final Precondition IS_NEW = current -> current.ifPresent(_ -> {
         throw FILE_EXISTS.because("it exists");
     });
 

@@ -36,7 +36,7 @@ class HistoryJobTest extends RowsOnly {
         saveTwentyVersions();
 
         fold();
-        IntStream.range(0, 4).forEach(page -> assertThat(job.step(directory.now())).isZero());
+        IntStream.range(0, 4).forEach(_ -> assertThat(job.step(directory.now())).isZero());
         assertThat(history().cutAt()).isEmpty();
         runUntilIdle();
 
@@ -50,7 +50,7 @@ class HistoryJobTest extends RowsOnly {
     void removes_nothing_if_the_owner_makes_room_during_the_count() {
         saveTwentyVersions();
         fold();
-        IntStream.range(0, 4).forEach(page -> job.step(directory.now()));
+        IntStream.range(0, 4).forEach(_ -> job.step(directory.now()));
 
         IntStream.rangeClosed(1, 10).forEach(number -> directory.deleteVersion(path("ada/draft"), number, ada, NONE));
         runUntilIdle();
@@ -141,11 +141,11 @@ class HistoryJobTest extends RowsOnly {
 
     private void fold() {
         FoldJob fold = new FoldJob(runner);
-        IntStream.range(0, 5).forEach(step -> fold.step(directory.now()));
+        IntStream.range(0, 5).forEach(_ -> fold.step(directory.now()));
     }
 
     private void runUntilIdle() {
         fold();
-        IntStream.range(0, MAX_STEPS).forEach(step -> job.step(directory.now()));
+        IntStream.range(0, MAX_STEPS).forEach(_ -> job.step(directory.now()));
     }
 }

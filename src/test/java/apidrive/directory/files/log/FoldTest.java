@@ -84,7 +84,7 @@ class FoldTest {
     void a_reader_that_waits_for_another_fold_returns_its_connection_meanwhile() {
         database.update("INSERT INTO directory.changed_entry (space, entry) VALUES (?, 1)", space);
         AtomicInteger returned = new AtomicInteger();
-        Database counting = runner.withListener(hasWritten -> returned.incrementAndGet());
+        Database counting = runner.withListener(_ -> returned.incrementAndGet());
 
         runner.run(connection -> {
             Fold.lock(connection, space);
@@ -186,7 +186,7 @@ class FoldTest {
         trash.add(path("a/"), ada, Precondition.NONE);
 
         FoldJob job = new FoldJob(runner);
-        IntStream.range(0, 3).forEach(step -> job.step(now));
+        IntStream.range(0, 3).forEach(_ -> job.step(now));
 
         assertThat(database.texts("SELECT action || files FROM directory.change WHERE position > 0 ORDER BY position"))
                 .containsExactly("write1", "trash6001");
@@ -206,7 +206,7 @@ class FoldTest {
         fold();
         assertThat(database.number("SELECT count(*) FROM directory.total")).isBetween(1L, 10_000L);
 
-        IntStream.range(0, 4).forEach(step -> fold());
+        IntStream.range(0, 4).forEach(_ -> fold());
         assertThat(database.texts("SELECT entries FROM directory.total WHERE parent IS NULL AND files = 1"))
                 .containsExactly("21781");
     }

@@ -76,7 +76,7 @@ class LedgerTest extends RowsOnly {
                     database.assertExactLedger();
                 }
                 if (step % 10 == 0) {
-                    kills.addAndGet(superuser.inTransaction(same -> Sql.rows(same, KILL, row -> true)).size());
+                    kills.addAndGet(superuser.inTransaction(same -> Sql.rows(same, KILL, _ -> true)).size());
                 }
             }
         });
@@ -186,7 +186,7 @@ class LedgerTest extends RowsOnly {
             case 0, 1, 2, 3 -> directory.put(file, ada, NONE, draft(10 * random.nextInt(4), Optional.empty()));
             case 4 -> buckets.setVersioning(key.space(), key.bucket(), ADMINISTRATOR, random.nextBoolean());
             case 5 -> new KeyDeletions(directory).delete(List.of(new KeyDeletions.Deletion(key,
-                    Optional.of("null").filter(id -> random.nextBoolean()), Optional.empty())), ADMINISTRATOR);
+                    Optional.of("null").filter(_ -> random.nextBoolean()), Optional.empty())), ADMINISTRATOR);
             case 6, 7 -> move(ada, any.space() + "/" + any, target.space() + "/" + target + any.key());
             case 8 -> directory.copy(any, Optional.empty(), FilePath.parse(any.space(), target.toString()), ada, NONE,
                     true);

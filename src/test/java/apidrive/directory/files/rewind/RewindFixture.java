@@ -64,7 +64,7 @@ abstract class RewindFixture extends RowsOnly {
         new TrashCleanupJob(runner, WINDOW).step(directory.now());
         runner.inTransaction(Ledger::fold);
         HistoryJob job = new HistoryJob(runner, WINDOW, Optional::empty);
-        IntStream.range(0, 3).forEach(space -> job.step(directory.now()));
+        IntStream.range(0, 3).forEach(_ -> job.step(directory.now()));
     }
 
     /** Checks the counter of the quota against a new count. */

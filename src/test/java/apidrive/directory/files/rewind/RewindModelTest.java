@@ -39,7 +39,7 @@ class RewindModelTest extends RewindFixture {
         buckets.create("ada", "versioned", ada);
         buckets.setVersioning("ada", "versioned", ada, true);
         for (int round = 0; round < Rounds.of(25, 250); round++) {
-            IntStream.range(0, 1 + random.nextInt(10)).forEach(step -> change());
+            IntStream.range(0, 1 + random.nextInt(10)).forEach(_ -> change());
             Instant moment = moments.get(random.nextInt(moments.size()));
             assertThat(treeAt(moment)).as("the view, seed %d, round %d", seed, round).isEqualTo(trees.get(moment));
             if (random.nextBoolean()) {

@@ -233,7 +233,7 @@ class RewindTest extends RewindFixture {
         List<Chart.Bar> bars = rewinds.chart(path("ada/docs/"), Optional.empty(), ada).bars();
 
         assertThat(bars.stream().mapToLong(Chart.Bar::changed).sum()).isEqualTo(3);
-        assertThat(bars.get(bars.size() - 1).deleted()).isEqualTo(3);
+        assertThat(bars.getLast().deleted()).isEqualTo(3);
     }
 
     @Test

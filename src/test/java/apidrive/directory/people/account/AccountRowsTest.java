@@ -213,7 +213,7 @@ class AccountRowsTest {
         Credential.Draft ended = new Credential.Draft(Optional.of(ada), Credential.Kind.APP_PASSWORD, "brief", false,
                 Optional.of(Instant.EPOCH));
 
-        IntStream.range(0, 3).forEach(i -> new Credentials(runner).create(session, ended, asAda));
+        IntStream.range(0, 3).forEach(_ -> new Credentials(runner).create(session, ended, asAda));
 
         assertThat(database.number("SELECT count(*) FROM directory.credential")).isOne();
     }

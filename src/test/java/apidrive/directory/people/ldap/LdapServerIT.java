@@ -226,7 +226,7 @@ class LdapServerIT {
         try (LdapServer server = connect(base); LdapConnection connection =
                 LdapConnection.open(settings.address, LdapServer.TIMEOUT, settings.bindDn, READER_PASSWORD)) {
             assertThatThrownBy(() -> connection.search(all, new LdapConnection.Budget(Duration.ZERO, 1 << 20),
-                    entry -> { })).hasMessageContaining("did not end");
+                    _ -> { })).hasMessageContaining("did not end");
             assertThatThrownBy(() -> server.findByName("large")).hasMessageContaining("too much");
         }
     }
@@ -238,7 +238,7 @@ class LdapServerIT {
                 .collect(Collectors.joining()));
 
         try (LdapServer server = connect(base)) {
-            assertThatThrownBy(() -> server.listEntries(entry -> slapd.close())).isInstanceOf(LdapFailure.class);
+            assertThatThrownBy(() -> server.listEntries(_ -> slapd.close())).isInstanceOf(LdapFailure.class);
             slapd.start();
             assertThatThrownBy(() -> server.findByName("p1")).as("no new connection").isInstanceOf(LdapFailure.class);
         }

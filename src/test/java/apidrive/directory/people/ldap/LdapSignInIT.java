@@ -255,7 +255,7 @@ class LdapSignInIT extends Company {
         save();
         LdapSignIn source = new LdapSignIn(database, new Providers(database, masterKey), node::now);
         slapd.signal("STOP");
-        CompletableFuture<?>[] attempts = IntStream.range(0, 40).mapToObj(any -> CompletableFuture.supplyAsync(
+        CompletableFuture<?>[] attempts = IntStream.range(0, 40).mapToObj(_ -> CompletableFuture.supplyAsync(
                 () -> source.verify(Optional.of("nora"), Optional.empty(), "wrong", null),
                 task -> new Thread(task).start()))
                 .toArray(CompletableFuture<?>[]::new);
@@ -263,7 +263,7 @@ class LdapSignInIT extends Company {
             Awaitility.await().until(() -> TestThreads.in("Bulkhead.acquire").size() > 20);
         } finally {
             slapd.signal("CONT");
-            CompletableFuture.allOf(attempts).exceptionally(failure -> null).join();
+            CompletableFuture.allOf(attempts).exceptionally(_ -> null).join();
         }
     }
 
@@ -330,7 +330,7 @@ class LdapSignInIT extends Company {
 
     private String lastStep(Object... changes) {
         List<?> steps = test(changes).ok().get("Steps", List.class).orElseThrow();
-        return String.join(" ", ((Document) steps.get(steps.size() - 1)).members().values().toArray(String[]::new));
+        return String.join(" ", ((Document) steps.getLast()).members().values().toArray(String[]::new));
     }
 
     private static List<Integer> statusesAfterJob(List<String> links) {

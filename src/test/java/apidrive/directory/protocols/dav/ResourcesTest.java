@@ -40,7 +40,7 @@ class ResourcesTest extends RowsOnly {
         move(ada, "ada/folder/", "ada/renamed/");
         put(ada, "ada/folder/other", 1);
 
-        assertThatException().isThrownBy(() -> resources.forEachChild(folder, ada, PageLimit.STREAMED, child -> { }))
+        assertThatException().isThrownBy(() -> resources.forEachChild(folder, ada, PageLimit.STREAMED, _ -> { }))
                 .matches(FILE_NOT_FOUND::matches);
     }
 }

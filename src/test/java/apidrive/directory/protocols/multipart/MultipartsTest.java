@@ -140,7 +140,7 @@ public class MultipartsTest {
     @Test
     void a_part_is_either_in_the_file_or_released_after_a_race() {
         List<Consumer<Multipart>> rivals = List.of(upload -> uploads.abort("ada", upload.id(), CALLER),
-                upload -> cleanup.step(TOMORROW), upload -> put(upload, 1, 0));
+                _ -> cleanup.step(TOMORROW), upload -> put(upload, 1, 0));
         for (int round = 0; round < ROUNDS * rivals.size(); round++) {
             Multipart upload = start();
             Multipart.Part part = put(upload, 1, 10);

@@ -39,7 +39,7 @@ class KeyDeletionsTest extends RowsOnly {
         put(ada, "ada/trashed", 1);
         put(ada, "ada/deleted", 1);
 
-        directory.run(Action.WRITE, path("ada/other"), ada, change -> CompletableFuture.runAsync(() -> {
+        directory.run(Action.WRITE, path("ada/other"), ada, _ -> CompletableFuture.runAsync(() -> {
             delete("folder1/folder2/key", Optional.empty());
             trash.add(path("ada/trashed"), ada, NONE);
             directory.delete(path("ada/deleted"), ada, NONE, false);
@@ -78,7 +78,7 @@ class KeyDeletionsTest extends RowsOnly {
 
     @Test
     void clients_may_write_and_delete_the_same_key_at_once() {
-        runAtOnce(CLIENTS, client -> {
+        runAtOnce(CLIENTS, _ -> {
             for (int round = 0; round < ROUNDS; round++) {
                 write("folder/key");
                 delete("folder/key", Optional.empty());
@@ -94,7 +94,7 @@ class KeyDeletionsTest extends RowsOnly {
     void concurrent_writes_and_delete_markers_of_one_key_lose_no_version() {
         buckets.setVersioning("ada", "bucket", ada, true);
 
-        runAtOnce(CLIENTS, client -> {
+        runAtOnce(CLIENTS, _ -> {
             for (int round = 0; round < ROUNDS / 3; round++) {
                 String version = write("folder/key");
                 String marker = delete("folder/key", Optional.empty()).orElseThrow();

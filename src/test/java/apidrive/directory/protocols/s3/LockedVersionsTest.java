@@ -225,7 +225,7 @@ class LockedVersionsTest extends RowsOnly {
         for (Duration time : List.of(Duration.ZERO, Duration.ofDays(40))) {
             passed = time;
             runner.inTransaction(Ledger::fold);
-            IntStream.range(0, 3).forEach(step -> job.step(directory.now()));
+            IntStream.range(0, 3).forEach(_ -> job.step(directory.now()));
             deleteExpiredTrash();
         }
 
@@ -260,7 +260,7 @@ class LockedVersionsTest extends RowsOnly {
             dump.write(connection);
         });
 
-        owner.run(connection -> new DumpRestore(dump).run(connection, TestDatabase.RUNNER, bytes -> { }));
+        owner.run(connection -> new DumpRestore(dump).run(connection, TestDatabase.RUNNER, _ -> { }));
 
         trash.add(path("ada/vault/free"), ada, NONE);
         assertLocked(() -> trash.add(path("ada/vault/locked"), ada, NONE));

@@ -307,7 +307,7 @@ class CloudstrypeAccountsTest {
             Sql.run(change, "UPDATE directory.account SET email = 'fay@other.example' WHERE name = 'fay'");
             expect(stranger, 200, RESET, "email", "fay@example.org");
             Awaitility.await().until(() -> Sql.first(change,
-                    "SELECT FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid))", row -> true),
+                    "SELECT FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid))", _ -> true),
                     Optional::isPresent);
             change.commit();
         }

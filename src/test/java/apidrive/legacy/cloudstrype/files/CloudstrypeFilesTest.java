@@ -313,7 +313,7 @@ class CloudstrypeFilesTest {
         String chunk = CHUNK + ada.put(CHUNK, chunked("cached")).one("chunk_id");
         String before = cacheHits();
 
-        IntStream.range(0, 4).forEach(read -> ada.get(chunk).is(200));
+        IntStream.range(0, 4).forEach(_ -> ada.get(chunk).is(200));
 
         assertThat(cacheHits()).isNotEqualTo(before);
     }

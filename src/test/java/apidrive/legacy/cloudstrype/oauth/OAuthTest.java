@@ -98,7 +98,7 @@ class OAuthTest {
                 "refresh_token", redeem(200, consent()).get("refresh_token"));
         expect(client(tokens), 200, ME);
 
-        assertThat(concurrently(4, i -> sendForm(app, "POST", "/oauth2/token/", "grant_type", "refresh_token",
+        assertThat(concurrently(4, _ -> sendForm(app, "POST", "/oauth2/token/", "grant_type", "refresh_token",
                 "refresh_token", tokens.get("refresh_token")).status())).containsExactlyInAnyOrder(200, 400, 400, 400);
         expect(client(tokens), 401, ME);
     }
@@ -192,7 +192,7 @@ class OAuthTest {
         TestClient first = client(redeem(200, consent()));
         TestClient second = client(redeem(200, consent()));
         List<Document> grants = sendForm(ada, "GET", "/oauth2/authorized_tokens/").documents();
-        String newest = "POST /oauth2/authorized_tokens/" + grants.get(grants.size() - 1).text("id").orElseThrow();
+        String newest = "POST /oauth2/authorized_tokens/" + grants.getLast().text("id").orElseThrow();
         String application = "POST /oauth2/applications/" + clientId;
 
         assertThat(ada.json("GET", "/api/drive/account/credentials").text()).contains("grant");

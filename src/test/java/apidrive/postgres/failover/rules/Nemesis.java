@@ -141,7 +141,7 @@ final class Nemesis {
 
     private void cutOneWay(Machine machine, long until) {
         boolean isDeaf = time.chance(0.5);
-        world.machines.stream().filter(other -> time.chance(0.7))
+        world.machines.stream().filter(_ -> time.chance(0.7))
                 .forEach(other -> world.cut(isDeaf ? other : machine, isDeaf ? machine : other, until));
     }
 

@@ -13,7 +13,7 @@ final class Register {
     private static final int MAX_VOTERS = 3;
 
     final List<UUID> voters = new ArrayList<>();
-    Consumer<Roster> onChange = roster -> { };
+    Consumer<Roster> onChange = _ -> { };
     private final List<Roster> versions = new ArrayList<>();
     private final World world;
     private int committed;

@@ -72,7 +72,7 @@ final class Simulation {
         double share = 0.1 + time.random.nextDouble() / 2;
         List<Event> events = world.missingRule != null ? world.missingRule.faults
                 : (isFaultless ? Stream.of(Event.SWITCH, Event.DRAIN) : Stream.of(Event.values()))
-                        .filter(event -> time.chance(share)).toList();
+                        .filter(_ -> time.chance(share)).toList();
         world.trouble = isFaultless || time.chance(0.3) ? 0 : time.random.nextDouble() / 6;
         world.oracle.hasSeenFault = world.trouble > 0;
         world.hasBadDisks = events.contains(Event.FLIP_BIT);

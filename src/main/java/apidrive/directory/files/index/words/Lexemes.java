@@ -54,7 +54,7 @@ public final class Lexemes {
         for (int i = 0; i < tokens.size() - 1; i++) {
             operands.add(quoted(lexeme(tokens.get(i), Optional.of(tokens.get(i + 1)))));
         }
-        Token last = tokens.get(tokens.size() - 1);
+        Token last = tokens.getLast();
         boolean isInPair = last.isUnspaced() && tokens.size() > 1 && tokens.get(tokens.size() - 2).isUnspaced();
         if (!isInPair) {
             operands.add(quoted(last.text()) + (phrase.isPrefix() || last.isUnspaced() ? ":*" : ""));

@@ -18,7 +18,7 @@ record Phrase(List<Token> tokens, boolean isPrefix) {
     static Optional<Phrase> of(String term, boolean isQuoted) {
         List<Token> tokens = Tokenizer.tokens(term);
         return tokens.isEmpty() ? Optional.empty() : Optional.of(
-                new Phrase(tokens, !isQuoted && tokens.get(tokens.size() - 1).text().length() >= MIN_PREFIX));
+                new Phrase(tokens, !isQuoted && tokens.getLast().text().length() >= MIN_PREFIX));
     }
 
     List<String> words() {
