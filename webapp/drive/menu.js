@@ -26,7 +26,7 @@ export function openMenu(opener, title, groups, event = null) {
         action.run();
       },
     }, icon(action.icon), action.label,
-      action.shortcut && el('kbd', { 'aria-hidden': 'true' }, action.shortcut.replace('Delete', 'Del')));
+      action.shortcut && el('kbd', { 'aria-hidden': 'true', 'data-keys': action.shortcut.replace('Delete', 'Del') }));
   const menu = el('div', {
     class: 'menu',
     popover: true,

@@ -30,8 +30,9 @@ export async function momentChooser(loadChart, onChoose) {
       class: 'choose',
       'aria-label': `${text}: ${describe(changes)}`,
       click: () => onChoose(laterOf(justBefore(changes.First), history.Start)),
-    }, el('span', {}, el('b', {}, text), el('span', { class: standsOut ? 'has-deleted' : 'soft' }, describe(changes))),
-      icon('right'));
+    },
+      el('span', {}, el('b', {}, text), ' ',
+        el('span', { class: standsOut ? 'has-deleted' : 'soft' }, describe(changes))), icon('right'));
   const choices = (bursts) =>
     [
       bursts.length > 1 && choice('Before all of these', sumOf(bursts)),

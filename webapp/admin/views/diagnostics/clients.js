@@ -58,7 +58,7 @@ export const clients = {
               el('button', {
                 class: 'small quiet',
                 type: 'button',
-                'aria-label': `Set a limit for ${row.Client}`,
+                'aria-label': `Set limit for ${row.Client}`,
                 click: () => {
                   client.value = row.Client;
                   chunks.focus();
@@ -69,7 +69,7 @@ export const clients = {
                 ? el('button', {
                   class: 'small quiet',
                   type: 'button',
-                  'aria-label': `Clear the limit of ${row.Client}`,
+                  'aria-label': `Use default for ${row.Client}`,
                   click: () => clear(row),
                 }, 'Use default')
                 : null,

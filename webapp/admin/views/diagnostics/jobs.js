@@ -40,7 +40,7 @@ export const jobs = {
             el('button', {
               class: 'small quiet',
               type: 'button',
-              'aria-label': `Run ${job.Name} now`,
+              'aria-label': `Run now: ${job.Name}`,
               click: () => run(job),
             }, 'Run now'),
         },

@@ -8,12 +8,15 @@ import apidrive.common.tls.OutgoingTls;
 import apidrive.common.tls.TlsRecordSocket;
 import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.SchemePortResolver;
+import org.apache.hc.client5.http.impl.DefaultSchemePortResolver;
+import org.apache.hc.client5.http.impl.auth.BasicCredentialsProvider;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.DefaultHttpClientConnectionOperator;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
 import org.apache.hc.client5.http.io.HttpClientConnectionOperator;
 import org.apache.hc.client5.http.ssl.ClientTlsStrategyBuilder;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
@@ -31,8 +34,9 @@ import org.apache.hc.core5.http.protocol.HttpContext;
 
 /**
  * Builds the clients with which a node calls other servers. No client follows redirects, retries, keeps cookies or
- * decompresses: a redirect would lead past the check of the address, and take the request's secrets along. The caller
- * chooses where connections may go, and adds its limits and timeouts.
+ * decompresses: a redirect would lead past the check of the address, and take the request's secrets along. No client
+ * uses the JVM's proxy or its passwords: a proxy would also lead past the check. The caller chooses where connections
+ * may go, and adds its limits and timeouts.
  */
 public final class OutgoingHttp {
     private static final Http1Config HEADER_LIMITS =
@@ -87,6 +91,8 @@ public final class OutgoingHttp {
     static HttpClientBuilder client(PoolingHttpClientConnectionManager pool) {
         return HttpClients.custom().disableRedirectHandling().disableAutomaticRetries().disableCookieManagement()
                 .disableContentCompression().setConnectionManager(pool).setRequestExecutor(new LimitingExecutor())
+                .setRoutePlanner(new DefaultRoutePlanner(DefaultSchemePortResolver.INSTANCE))
+                .setDefaultCredentialsProvider(new BasicCredentialsProvider())
                 .addExecInterceptorFirst("forget-hosts", (request, scope, chain) -> {
                     pool.closeExpired();  // otherwise the pool remembers each host that a client has ever named
                     return chain.proceed(request, scope);
@@ -96,10 +102,17 @@ public final class OutgoingHttp {
     /** Starts a pool whose answers have at most 64 KiB of headers, and four trailers. It connects to any address. */
     public static PoolingHttpClientConnectionManagerBuilder connections(int max) {
         return new PoolBuilder().setMaxConnTotal(max).setMaxConnPerRoute(max)
-                .setTlsSocketStrategy(ClientTlsStrategyBuilder.create().useSystemProperties()
+                .setTlsSocketStrategy(ClientTlsStrategyBuilder.create().setTlsVersions(listProperty("https.protocols"))
+                        .setCiphers(listProperty("https.cipherSuites"))
                         .setSslContext(OutgoingTls.newContext()).buildClassic())
                 .setConnectionFactory(ManagedHttpClientConnectionFactory.builder().http1Config(TRAILER_LIMITS)
                         .responseParserFactory(_ -> new BoundedHeadParser(HEADER_LIMITS)).build());
+    }
+
+    /** Returns the comma-separated values of a system property; null, which means the defaults, if it has none. */
+    private static String[] listProperty(String name) {
+        String values = System.getProperty(name, "");
+        return values.isBlank() ? null : values.split(" *, *");
     }
 
     /**

@@ -94,7 +94,7 @@ final class ShardClient implements AutoCloseable {
 
     private final Optional<SharedKey> key;
     private final CloseableHttpClient http = OutgoingHttp.client(OutgoingHttp.connections(MAX_CONNECTIONS)
-            .useSystemProperties().setDefaultConnectionConfig(
+            .setDefaultConnectionConfig(
                     ConnectionConfig.custom().setConnectTimeout(SHORT).setSocketTimeout(SHORT).build()))
             .setConnectionReuseStrategy((request, response, context) -> false).build();
 

@@ -331,7 +331,7 @@ class AdminPageIT {
         browser.awaitNotice("192.0.2.99 may now store 5 chunks");
         assertThat(node.database()
                 .number("SELECT chunks FROM apidrive.client_limit WHERE client = '192.0.2.99'")).isEqualTo(5);
-        browser.clickOn("button[aria-label='Clear the limit of 192.0.2.99/32']");
+        browser.clickOn("button[aria-label='Use default for 192.0.2.99/32']");
         browser.awaitNotice("has the default limit again");
         browser.find("form input:not([type])").sendKeys("nonsense", Keys.ENTER);
         browser.awaitNotice("is not an IPv4 or IPv6 address");
@@ -340,7 +340,7 @@ class AdminPageIT {
     @Test
     void runs_a_job_and_creates_and_revokes_a_token() {
         browser.show("diagnostics/jobs");
-        browser.clickOn("button[aria-label='Run expiry now']");
+        browser.clickOn("button[aria-label='Run now: expiry']");
         browser.awaitNotice("expiry is scheduled to run now");
 
         browser.show("settings/tokens");

@@ -318,7 +318,7 @@ class DrivePageIT extends DrivePageFixture {
         browser.awaitText("text of 2026");
         URI bookmark = URI.create(browser.driver.getCurrentUrl());
         browser.driver.navigate().back();
-        browser.click("Your account");
+        browser.clickOn("[aria-label^='Your account: ']");
         browser.click("Sign out");
         browser.awaitText("Password");
 

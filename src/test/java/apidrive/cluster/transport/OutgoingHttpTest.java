@@ -9,6 +9,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -40,6 +42,24 @@ class OutgoingHttpTest {
             }
 
             assertThat(pool.getRoutes()).hasSize(1);
+        }
+    }
+
+    @Test
+    void checks_the_host_itself_when_the_jvm_has_a_proxy() throws IOException {
+        PoolingHttpClientConnectionManager pool =
+                OutgoingHttp.connections(1).setDnsResolver(OutgoingHttp.checked(host -> {
+                    throw new IllegalStateException(host);
+                })).build();
+        ProxySelector before = ProxySelector.getDefault();
+        ProxySelector.setDefault(ProxySelector.of(InetSocketAddress.createUnresolved("proxy.invalid", 3128)));
+
+        try (CloseableHttpClient client = OutgoingHttp.client(pool).build()) {
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> client.execute(new HttpGet("http://host.invalid/"), answer -> answer))
+                    .withMessage("host.invalid");
+        } finally {
+            ProxySelector.setDefault(before);
         }
     }
 
