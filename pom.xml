@@ -40,7 +40,7 @@
     <jetty.home.version>12.1.12</jetty.home.version>
     <jetty.plugin.version>12.1.12</jetty.plugin.version>
     <commonmark.version>0.33.0</commonmark.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
     <tika.version>3.4.0</tika.version>
     <twelvemonkeys.version>3.15.3</twelvemonkeys.version>
@@ -62,7 +62,7 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
         <type>pom</type>
@@ -105,7 +105,7 @@
       <artifactId>jersey-hk2</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
@@ -499,7 +499,7 @@
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
-      <version>2.0.8</version>
+      <version>3.0.9</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -92,7 +92,7 @@ class PackagesTest {
                     "apidrive.common.wire", "apidrive.common.net", "apidrive.common.problem", "apidrive.common.job",
                     "apidrive.common.health", "apidrive.common.batch", "apidrive.common.text", "apidrive.common.os",
                     "java..", "javax.crypto..", "javax.net..", "javax.xml.stream..", "picocli..",
-                    "com.fasterxml.jackson..");
+                    "tools.jackson..");
 
     /** The launcher runs with few libraries; the classes of a node are loaded later, from the WAR. */
     @ArchTest

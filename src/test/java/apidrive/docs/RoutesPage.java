@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import apidrive.common.text.UpperCase;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Generates the page Routes of the native API from the OpenAPI document, with a section for each of its tags. */
 final class RoutesPage {
@@ -41,9 +41,9 @@ final class RoutesPage {
     private String write() {
         Markdown page = new Markdown().add(INTRODUCTION);
         for (JsonNode tag : document.path("tags")) {
-            String name = tag.path("name").asText();
+            String name = tag.path("name").asString();
             page.add("## " + UpperCase.of(name.substring(0, 1)) + name.substring(1))
-                    .paragraph(Markdown.sentence(tag.path("description").asText())).list(routes(name));
+                    .paragraph(Markdown.sentence(tag.path("description").asString())).list(routes(name));
         }
         return page.toString();
     }
@@ -53,9 +53,9 @@ final class RoutesPage {
         document.path("paths").properties().stream().sorted(Map.Entry.comparingByKey()).forEach(path -> {
             for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {
                 JsonNode operation = method.getValue();
-                if (operation.path("tags").path(0).asText().equals(tag)) {
+                if (operation.path("tags").path(0).asString().equals(tag)) {
                     routes.add("`" + UpperCase.of(method.getKey()) + " " + path.getKey() + "`: "
-                            + Markdown.sentence(operation.path("summary").asText())
+                            + Markdown.sentence(operation.path("summary").asString())
                             + query(path.getValue(), operation));
                 }
             }
@@ -65,12 +65,12 @@ final class RoutesPage {
 
     private String query(JsonNode path, JsonNode operation) {
         List<String> names = Stream.of(path, operation).flatMap(owner -> owner.path("parameters").valueStream())
-                .map(this::resolve).filter(parameter -> parameter.path("in").asText().equals("query"))
-                .map(parameter -> parameter.path("name").asText()).distinct().toList();
+                .map(this::resolve).filter(parameter -> parameter.path("in").asString().equals("query"))
+                .map(parameter -> parameter.path("name").asString()).distinct().toList();
         return names.isEmpty() ? "" : " Parameters: " + Markdown.codes(names) + ".";
     }
 
     private JsonNode resolve(JsonNode parameter) {
-        return parameter.has("$ref") ? document.at(parameter.path("$ref").asText().substring(1)) : parameter;
+        return parameter.has("$ref") ? document.at(parameter.path("$ref").asString().substring(1)) : parameter;
     }
 }

@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.dialect.Dialect;
 import com.networknt.schema.dialect.Dialects;
 import com.networknt.schema.keyword.NonValidationKeyword;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Validates responses against the node's OpenAPI document. The document allows additional properties, so that later
@@ -42,8 +42,8 @@ public final class OpenApi {
     public static Set<String> operations(String tag) {
         Set<String> ids = new TreeSet<>();
         DOCUMENT.path("paths").forEach(path -> path.forEach(operation -> {
-            if (operation.path("tags").path(0).asText().equals(tag)) {
-                ids.add(operation.path("operationId").asText());
+            if (operation.path("tags").path(0).asString().equals(tag)) {
+                ids.add(operation.path("operationId").asString());
             }
         }));
         return ids;
@@ -60,7 +60,7 @@ public final class OpenApi {
 
     /** The id of the operation that was called. */
     public static String operation(Reply reply) {
-        return findOperation(reply).path("operationId").asText();
+        return findOperation(reply).path("operationId").asString();
     }
 
     /** Fails unless the status, headers, media type and JSON body of the response match the document. */
@@ -98,7 +98,7 @@ public final class OpenApi {
     }
 
     private static List<Error> validate(JsonNode schema, JsonNode value) {
-        ObjectNode whole = schema.deepCopy();
+        ObjectNode whole = (ObjectNode) schema.deepCopy();
         whole.set(COMPONENTS, DOCUMENT.path(COMPONENTS));
         return SCHEMAS.getSchema(whole).validate(value,
                 context -> context.executionConfig(config -> config.formatAssertionsEnabled(true)));
@@ -116,7 +116,7 @@ public final class OpenApi {
     }
 
     private static JsonNode resolve(JsonNode node) {
-        return node.has("$ref") ? DOCUMENT.at(node.path("$ref").asText().substring(1)) : node;
+        return node.has("$ref") ? DOCUMENT.at(node.path("$ref").asString().substring(1)) : node;
     }
 
     private static JsonNode forbidAdditionalProperties(JsonNode node) {
@@ -136,10 +136,6 @@ public final class OpenApi {
     }
 
     private static JsonNode tree(byte[] json) {
-        try {
-            return JSON.readTree(json);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return JSON.readTree(json);
     }
 }

@@ -21,18 +21,21 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import apidrive.common.wire.JsonFactories;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Reads {@code .apidrive} files, including handwritten ones. Accepts members in any case and order, entries in any
  * order, ids in any spelling and any number of URLs. Sizes and digests are optional; unknown members are ignored.
  */
 public final class ManifestReader {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.builder().build();
     private static final String URL_MEMBER = "url";
     private static final int MAX_URLS = 64;
     private static final int MAX_URL_DIGITS = 6;
@@ -47,14 +50,16 @@ public final class ManifestReader {
 
     /** Reads all files in order and closes {@code in}; throws MALFORMED with a message for the user. */
     public static List<Manifest> read(InputStream in) throws IOException {
-        try (JsonParser parser = JSON.createParser(in)) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), in)) {
             return new ManifestReader(parser).files();
-        } catch (JsonParseException | StreamConstraintsException e) {
+        } catch (StreamReadException | StreamConstraintsException e) {
             throw MALFORMED.because("this is not a manifest: " + e.getOriginalMessage(), e);
+        } catch (JacksonIOException e) {
+            throw e.getCause();
         }
     }
 
-    private List<Manifest> files() throws IOException {
+    private List<Manifest> files() {
         if (parser.nextToken() != JsonToken.START_OBJECT) {
             throw MALFORMED.because("this is not a manifest: it is not a JSON object with a member for each file");
         }
@@ -80,7 +85,7 @@ public final class ManifestReader {
         return files;
     }
 
-    private void readEntry(ManifestBuilder builder) throws IOException {
+    private void readEntry(ManifestBuilder builder) {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             throw malformed("an entry is not an object");
         }
@@ -112,7 +117,7 @@ public final class ManifestReader {
     }
 
     /** Reads {@code URL1}, {@code URL2} and so on; skips any other member. */
-    private void readUrlOrSkip(String member, Map<Integer, URI> urls) throws IOException {
+    private void readUrlOrSkip(String member, Map<Integer, URI> urls) {
         String digits = member.startsWith(URL_MEMBER) ? member.substring(URL_MEMBER.length()) : "";
         if (digits.isEmpty() || digits.length() > MAX_URL_DIGITS
                 || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
@@ -142,14 +147,14 @@ public final class ManifestReader {
         throw malformed("'" + text + "' is not an absolute http or https URL with a valid host");
     }
 
-    private String text(String member) throws IOException {
+    private String text(String member) {
         if (parser.currentToken() != JsonToken.VALUE_STRING) {
             throw malformed("a value of " + member + " is not a string");
         }
-        return parser.getText();
+        return parser.getString();
     }
 
-    private long number(String member) throws IOException {
+    private long number(String member) {
         if (parser.currentToken() != JsonToken.VALUE_NUMBER_INT
                 || parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER) {
             throw malformed("a value of " + member + " is not an integer in the allowed range");

@@ -13,8 +13,12 @@ import apidrive.common.text.UpperCase;
 import apidrive.common.tree.TreeWalk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import apidrive.common.wire.JsonFactories;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Writes {@code .apidrive} files, one line per chunk: the members of the original format, then {@code Size} and
@@ -24,19 +28,20 @@ public final class ManifestWriter {
     /** Clients of the original API Drive expect this many URLs for each chunk. */
     public static final int EXPECTED_URLS = 3;
 
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON =
+            JsonFactories.builder().disable(StreamWriteFeature.AUTO_CLOSE_TARGET).build();
+    private static final JsonFactory STREAMED_JSON = JsonFactories.builder()
+            .disable(StreamWriteFeature.AUTO_CLOSE_TARGET, StreamWriteFeature.AUTO_CLOSE_CONTENT).build();
 
     private ManifestWriter() {
     }
 
     /** Writes the files to {@code out}, which is flushed and stays open. */
     public static void write(List<Manifest> files, OutputStream out) throws IOException {
-        JsonGenerator generator = JSON.createGenerator(out);
-        generator.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
-        try (generator) {
+        try (JsonGenerator generator = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
             generator.writeStartObject();
             for (Manifest file : files) {
-                generator.writeArrayFieldStart(file.name());
+                generator.writeArrayPropertyStart(file.name());
                 for (int order = 0; order < file.count(); order++) {
                     generator.writeRaw('\n');
                     writeEntry(generator, order, file.id(order), file.urls(order), file.size(order),
@@ -46,6 +51,8 @@ public final class ManifestWriter {
             }
             generator.writeEndObject();
             generator.writeRaw('\n');
+        } catch (JacksonIOException e) {
+            throw e.getCause();
         }
     }
 
@@ -55,12 +62,9 @@ public final class ManifestWriter {
      */
     public static void write(String name, Iterator<TreeWalk.Leaf> chunks, Function<ChunkId, List<URI>> urls,
             OutputStream out) throws IOException {
-        JsonGenerator generator = JSON.createGenerator(out);
-        generator.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
-        generator.disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);
-        try (generator) {
+        try (JsonGenerator generator = STREAMED_JSON.createGenerator(ObjectWriteContext.empty(), out)) {
             generator.writeStartObject();
-            generator.writeArrayFieldStart(name);
+            generator.writeArrayPropertyStart(name);
             for (int order = 0; chunks.hasNext(); order++) {
                 TreeWalk.Leaf chunk = chunks.next();
                 generator.writeRaw('\n');
@@ -71,23 +75,25 @@ public final class ManifestWriter {
             generator.writeEndArray();
             generator.writeEndObject();
             generator.writeRaw('\n');
+        } catch (JacksonIOException e) {
+            throw e.getCause();
         }
     }
 
     private static void writeEntry(JsonGenerator generator, int order, ChunkId id, List<URI> urls, OptionalInt size,
-            Optional<Digest> digest) throws IOException {
+            Optional<Digest> digest) {
         generator.writeStartObject();
-        generator.writeStringField("Id", UpperCase.of(id.toString()));
-        generator.writeNumberField("Order", order);
+        generator.writeStringProperty("Id", UpperCase.of(id.toString()));
+        generator.writeNumberProperty("Order", order);
         int number = 0;
         for (URI url : urls) {
-            generator.writeStringField("URL" + ++number, url.toString());
+            generator.writeStringProperty("URL" + ++number, url.toString());
         }
         if (size.isPresent()) {
-            generator.writeNumberField("Size", size.getAsInt());
+            generator.writeNumberProperty("Size", size.getAsInt());
         }
         if (digest.isPresent()) {
-            generator.writeStringField("Digest", digest.get().toString());
+            generator.writeStringProperty("Digest", digest.get().toString());
         }
         generator.writeEndObject();
     }

@@ -3,8 +3,6 @@ package apidrive.common.wire;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -13,14 +11,16 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Bodies in JSON (RFC 8259). */
 final class JsonBody {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.builder().build();
     private static final int FIRST_CAPACITY = 256;
     private static final int BASE64_GROUP = 4;  // characters for three bytes
 
@@ -28,7 +28,7 @@ final class JsonBody {
     }
 
     static DriveRequest readRequest(byte[] body) {
-        try (JsonParser parser = JsonDocuments.parser(body, JsonDocuments.ANY_TOKENS)) {
+        try (JsonParser parser = JsonDocuments.parser(body, JsonDocuments.ANY_TOKENS, false)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw MALFORMED.because("the body is not a JSON object");
             }
@@ -45,9 +45,9 @@ final class JsonBody {
                     id = value == JsonToken.VALUE_NULL ? null : id(parser, value);
                 } else if ("copies".equalsIgnoreCase(name)) {
                     copies = value == JsonToken.VALUE_NULL ? null
-                            : Integer.valueOf(DriveRequest.copies(parser.getText()));
+                            : Integer.valueOf(DriveRequest.copies(parser.getString()));
                 } else if ("ack".equalsIgnoreCase(name)) {
-                    ack = value == JsonToken.VALUE_NULL ? null : Integer.valueOf(DriveRequest.ack(parser.getText()));
+                    ack = value == JsonToken.VALUE_NULL ? null : Integer.valueOf(DriveRequest.ack(parser.getString()));
                 } else {
                     parser.skipChildren();
                 }
@@ -56,24 +56,22 @@ final class JsonBody {
                 throw MALFORMED.because("something follows the JSON object");
             }
             return new DriveRequest(data, id, null, copies, ack);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw MALFORMED.because("the body is not JSON", e);
         }
     }
 
     static byte[] write(Object body) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(FIRST_CAPACITY);
-        try (JsonGenerator generator = JSON.createGenerator(out)) {
+        try (JsonGenerator generator = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
             writeValue(generator, body);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return out.toByteArray();
     }
 
-    private static byte[] data(JsonParser parser, JsonToken value) throws IOException {
+    private static byte[] data(JsonParser parser, JsonToken value) {
         if (value == JsonToken.VALUE_STRING) {
-            return base64(parser.getText());
+            return base64(parser.getString());
         }
         if (value != JsonToken.START_ARRAY) {
             throw MALFORMED.because("Data is neither a base64 string nor an array of bytes");
@@ -128,14 +126,14 @@ final class JsonBody {
         return Arrays.copyOf(stripped, count);
     }
 
-    private static ChunkId id(JsonParser parser, JsonToken value) throws IOException {
+    private static ChunkId id(JsonParser parser, JsonToken value) {
         if (value != JsonToken.VALUE_STRING) {
             throw MALFORMED.because("Id is not a string");
         }
-        return ChunkId.parse(parser.getText()).orElseThrow(() -> MALFORMED.because("Id is not a GUID"));
+        return ChunkId.parse(parser.getString()).orElseThrow(() -> MALFORMED.because("Id is not a GUID"));
     }
 
-    static void writeValue(JsonGenerator generator, Object value) throws IOException {
+    static void writeValue(JsonGenerator generator, Object value) {
         if (value == null) {
             generator.writeNull();
         } else if (value instanceof String text) {
@@ -159,7 +157,7 @@ final class JsonBody {
         } else if (value instanceof Document document) {
             generator.writeStartObject();
             for (var member : document.members().entrySet()) {
-                generator.writeFieldName(member.getKey());
+                generator.writeName(member.getKey());
                 writeValue(generator, member.getValue());
             }
             generator.writeEndObject();
@@ -168,7 +166,7 @@ final class JsonBody {
         }
     }
 
-    private static void writeArray(JsonGenerator generator, Iterator<?> elements) throws IOException {
+    private static void writeArray(JsonGenerator generator, Iterator<?> elements) {
         generator.writeStartArray();
         while (elements.hasNext()) {
             writeValue(generator, elements.next());

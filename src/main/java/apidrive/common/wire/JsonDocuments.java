@@ -2,15 +2,16 @@ package apidrive.common.wire;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.exc.StreamConstraintsException;
 
 /** Reads arbitrary documents from JSON (RFC 8259). */
 final class JsonDocuments {
@@ -23,10 +24,10 @@ final class JsonDocuments {
      * Returns a parser that shares no field names with others. A factory keeps thousands of the names that its parsers
      * have read, each of up to 50,000 characters, so clients could fill the heap through a shared one.
      */
-    static JsonParser parser(byte[] body, long maxTokens) throws IOException {
-        return JsonFactory.builder().disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-                .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(maxTokens).build()).build()
-                .createParser(body);
+    static JsonParser parser(byte[] body, long maxTokens, boolean isStrict) {
+        return JsonFactories.builder(maxTokens).disable(TokenStreamFactory.Feature.INTERN_PROPERTY_NAMES)
+                .configure(StreamReadFeature.STRICT_DUPLICATE_DETECTION, isStrict).build()
+                .createParser(ObjectReadContext.empty(), body);
     }
 
     /** An object, or an array of objects. */
@@ -40,8 +41,7 @@ final class JsonDocuments {
     }
 
     private static List<Document> read(byte[] body, long maxTokens, boolean isStrict) {
-        try (JsonParser parser = parser(body, maxTokens)) {
-            parser.configure(JsonParser.Feature.STRICT_DUPLICATE_DETECTION, isStrict);
+        try (JsonParser parser = parser(body, maxTokens, isStrict)) {
             List<Document> documents = new ArrayList<>();
             if (parser.nextToken() == JsonToken.START_OBJECT) {
                 documents.add(document(parser, 0));
@@ -57,12 +57,12 @@ final class JsonDocuments {
             return documents;
         } catch (StreamConstraintsException e) {
             throw MALFORMED.because("the body has too many JSON values, or one that is too long", e);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw MALFORMED.because("the body is not JSON" + (isStrict ? ", or an object has a name twice" : ""), e);
         }
     }
 
-    private static Document document(JsonParser parser, int depth) throws IOException {
+    private static Document document(JsonParser parser, int depth) {
         Document.checkDepth(depth);
         Document document = new Document();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
@@ -73,9 +73,9 @@ final class JsonDocuments {
         return document;
     }
 
-    private static Object value(JsonParser parser, int depth) throws IOException {
+    private static Object value(JsonParser parser, int depth) {
         return switch (parser.currentToken()) {
-            case VALUE_STRING -> parser.getText();
+            case VALUE_STRING -> parser.getString();
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;
             case VALUE_NUMBER_INT -> parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
@@ -87,7 +87,7 @@ final class JsonDocuments {
         };
     }
 
-    private static List<Object> list(JsonParser parser, int depth) throws IOException {
+    private static List<Object> list(JsonParser parser, int depth) {
         Document.checkDepth(depth);
         List<Object> list = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {

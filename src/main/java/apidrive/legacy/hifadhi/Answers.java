@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import apidrive.common.wire.Document;
 import apidrive.http.AbortedResponseFilter;
 import apidrive.http.Answer;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import jakarta.servlet.http.HttpServletRequest;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** Writes answers as Hifadhi does. All text is sent as HTML, so a CSP sandbox keeps scripts from running. */
 final class Answers {
@@ -102,7 +102,7 @@ final class Answers {
 
     private static String scalar(Object value) {
         if (value instanceof String text) {
-            String quoted = '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+            String quoted = '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"';
             return ESCAPED_IN_JSON.matcher(quoted).replaceAll(match -> Matcher.quoteReplacement(
                     match.group().chars().mapToObj("\\u%04x"::formatted).collect(Collectors.joining())));
         }
