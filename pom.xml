@@ -900,7 +900,7 @@
                     <artifactItem>
                       <groupId>org.cyclonedx</groupId>
                       <artifactId>cyclonedx-core-java</artifactId>
-                      <version>9.0.5</version>
+                      <version>13.5.0</version>
                     </artifactItem>
                   </artifactItems>
                   <includes>%regex[licenses.(0BSD|Apache-2.0|BSD-[23]-Clause|EPL-2.0|ICU|MIT|MIT-0|OpenSSL|PostgreSQL|Zlib).txt]</includes>
