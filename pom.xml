@@ -42,7 +42,7 @@
     <commonmark.version>0.33.0</commonmark.version>
     <jackson.version>3.3.1</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <tika.version>3.4.0</tika.version>
+    <tika.version>4.3.0</tika.version>
     <twelvemonkeys.version>3.15.3</twelvemonkeys.version>
     <flyway.version>13.15.0</flyway.version>
     <junit.version>6.1.3</junit.version>

@@ -26,9 +26,9 @@ final class ParserCommand {
             "com.twelvemonkeys.imageio.plugins.tiff.TIFFImageReader",
             "com.twelvemonkeys.imageio.plugins.webp.WebPImageReader",
             "org.apache.tika.Tika", "org.apache.tika.parser.mp4.MP4Parser", "org.apache.tika.parser.image.JpegParser",
-            "org.apache.tika.parser.xmp.JempboxExtractor", "com.drew.imaging.ImageMetadataReader",
-            "com.adobe.internal.xmp.XMPException", "org.apache.jempbox.xmp.XMPMetadata",
-            "org.apache.xmpbox.XMPMetadata");
+            "org.apache.tika.parser.xmp.XmpExtractor", "com.drew.imaging.ImageMetadataReader",
+            "com.adobe.internal.xmp.XMPException", "org.gagravarr.ogg.OggFile",
+            "org.apache.commons.xml.secure.SecureSAXParserFactory");
 
     private ParserCommand() {
     }

@@ -74,8 +74,8 @@ class MediaMetadataIT {
                 new AudioFormat(44_100, 16, 2, true, false),
                 44_100), AudioFileFormat.Type.WAVE, wav);
         Document metadata = metadata(probe(put("/a.wav", wav.toByteArray())));
-        assertThat(metadata.text("samplerate")).contains("44100.0");
-        assertThat(metadata.text("channels")).contains("2");
+        assertThat(metadata.text("xmpDM:audioSampleRate")).contains("44100");
+        assertThat(metadata.text("audio:channels")).contains("2");
     }
 
     @Test
