@@ -134,35 +134,26 @@ final class JsonBody {
     }
 
     static void writeValue(JsonGenerator generator, Object value) {
-        if (value == null) {
-            generator.writeNull();
-        } else if (value instanceof String text) {
-            generator.writeString(text);
-        } else if (value instanceof Boolean flag) {
-            generator.writeBoolean(flag);
-        } else if (value instanceof Integer number) {
-            generator.writeNumber(number);
-        } else if (value instanceof Long number) {
-            generator.writeNumber(number);
-        } else if (value instanceof Double number) {
-            generator.writeNumber(number);
-        } else if (value instanceof byte[] bytes) {
-            generator.writeBinary(bytes);
-        } else if (value instanceof ChunkId || value instanceof Instant) {
-            generator.writeString(value.toString());
-        } else if (value instanceof List<?> list) {
-            writeArray(generator, list.iterator());
-        } else if (value instanceof Stream<?> stream) {
-            writeArray(generator, stream.iterator());
-        } else if (value instanceof Document document) {
-            generator.writeStartObject();
-            for (var member : document.members().entrySet()) {
-                generator.writeName(member.getKey());
-                writeValue(generator, member.getValue());
+        switch (value) {
+            case null -> generator.writeNull();
+            case String text -> generator.writeString(text);
+            case Boolean flag -> generator.writeBoolean(flag);
+            case Integer number -> generator.writeNumber(number);
+            case Long number -> generator.writeNumber(number);
+            case Double number -> generator.writeNumber(number);
+            case byte[] bytes -> generator.writeBinary(bytes);
+            case ChunkId _, Instant _ -> generator.writeString(value.toString());
+            case List<?> list -> writeArray(generator, list.iterator());
+            case Stream<?> stream -> writeArray(generator, stream.iterator());
+            case Document document -> {
+                generator.writeStartObject();
+                for (var member : document.members().entrySet()) {
+                    generator.writeName(member.getKey());
+                    writeValue(generator, member.getValue());
+                }
+                generator.writeEndObject();
             }
-            generator.writeEndObject();
-        } else {
-            throw new IllegalArgumentException("a body cannot hold a " + value.getClass().getName());
+            default -> throw new IllegalArgumentException("a body cannot hold a " + value.getClass().getName());
         }
     }
 

@@ -232,7 +232,7 @@ class TlsConnectionTest {
         }
     }
 
-    /** Prints the answer for a TLS version and a port. Java 17 sets signature algorithms only for a whole process. */
+    /** Prints the answer for a TLS version and a port. A property sets the signature algorithms of the process. */
     static final class ClientProcess {
         public static void main(String[] arguments) throws Exception {
             System.out.println(answer(connect(arguments[0], Integer.parseInt(arguments[1]))));

@@ -62,7 +62,7 @@ public final class LocalMetadata {
     }
 
     private static void setTime(Path file, Instant time) throws IOException {
-        // Java 17 writes 1970 for an earlier time with a fraction of a second.
+        // Java writes 1970 for an earlier time with a fraction of a second.
         Instant writable = time.isBefore(Instant.EPOCH) ? time.truncatedTo(ChronoUnit.SECONDS) : time;
         Files.setLastModifiedTime(file, FileTime.from(writable));
     }

@@ -11,8 +11,8 @@ import org.bouncycastle.crypto.signers.Ed25519Signer;
 /**
  * A node's Ed25519 key pair (RFC 8032). It is created at the first start and never leaves the node. Thread-safe.
  *
- * <p>Uses Bouncy Castle, which verifies eight times as fast as Java 17 (0.11 versus 0.82 ms): a node that joins a
- * network of a million nodes verifies a million signatures.
+ * <p>Uses Bouncy Castle, which verifies several times as fast as the JDK: a node that joins a network of a million
+ * nodes verifies a million signatures.
  */
 public final class NodeKey {
     /** Bytes of a raw public key. */
