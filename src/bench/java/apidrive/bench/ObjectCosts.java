@@ -25,6 +25,7 @@ import apidrive.bench.measure.Statistics;
 import apidrive.bench.server.LiveHeap;
 import apidrive.bench.server.NodeProcess;
 import apidrive.bench.server.Testbed;
+import apidrive.common.job.Background;
 
 /** Measures a node's heap usage while it transfers a large object, and the time to the first byte. */
 final class ObjectCosts implements Section {
@@ -110,7 +111,7 @@ final class ObjectCosts implements Section {
 
     /** Samples the live heap while the work runs, and returns its maximum. */
     private static double peakHeap(NodeProcess node, BackgroundLoad.Work work) throws Exception {
-        CompletableFuture<Void> done = CompletableFuture.runAsync(() -> {
+        CompletableFuture<Void> done = Background.run(() -> {
             try {
                 work.run();
             } catch (Exception e) {

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
+import apidrive.common.job.Background;
 import apidrive.testing.LogRecorder;
 import apidrive.testing.TestClient;
 import org.awaitility.Awaitility;
@@ -24,7 +25,7 @@ class LoggedDataTest {
              Statement statement = lock.createStatement()) {
             lock.setAutoCommit(false);
             statement.execute("LOCK TABLE apidrive.chunk_data");
-            CompletableFuture<Integer> store = CompletableFuture.supplyAsync(() ->
+            CompletableFuture<Integer> store = Background.supply(() ->
                     TestClient.of(node).put("/api/drive/chunk", "a secret").status());
             Awaitility.await()
                     .until(() -> node.database().number("SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity"

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 
 import apidrive.api.pages.proxy.TcpProxy;
 import apidrive.app.TestNode;
+import apidrive.common.job.Background;
 import apidrive.piece.cloud.TestBucket;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
@@ -84,7 +85,7 @@ class DirectCopyIT {
         try (TcpProxy proxy = new TcpProxy(node.uri(""))) {
             Computer ada = Computer.login(folder, proxy.uri(""), "ada");
             proxy.throttle(8 * MIB);
-            CompletableFuture<String> copy = CompletableFuture.supplyAsync(() -> ada.ok("cp", large, "drive:/broken"));
+            CompletableFuture<String> copy = Background.supply(() -> ada.ok("cp", large, "drive:/broken"));
             await().until(() -> proxy.sent() > 2 * MIB);
 
             proxy.disconnect();
@@ -188,7 +189,7 @@ class DirectCopyIT {
         long parts = parts();
         proxy.throttle(4 * MIB);
         CompletableFuture<String> copy =
-                CompletableFuture.supplyAsync(() -> computer.fails("cp", "--retry-timeout", "0s", file, target));
+                Background.supply(() -> computer.fails("cp", "--retry-timeout", "0s", file, target));
         await().until(() -> proxy.sent() > 2 * MIB);
         proxy.disconnect();
         long before = proxy.sent();

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.cluster.release.DeletionPause;
+import apidrive.common.job.Background;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -108,7 +109,7 @@ class PieceJobsIT {
         Semaphore stall = new Semaphore(0);
         space.stores.forEach(store -> store.afterGet = stall::acquireUninterruptibly);
 
-        CompletableFuture<List<Integer>> downloads = CompletableFuture.supplyAsync(() ->
+        CompletableFuture<List<Integer>> downloads = Background.supply(() ->
                 TestClient.concurrently(permits + 1, _ -> space.read(file).length));
         releaseWhenOneWaits(stall);
 
@@ -123,7 +124,7 @@ class PieceJobsIT {
         Semaphore stall = new Semaphore(0);
         space.stores.forEach(store -> store.afterPut = stall::acquireUninterruptibly);
 
-        CompletableFuture<List<Integer>> uploads = CompletableFuture.supplyAsync(() ->
+        CompletableFuture<List<Integer>> uploads = Background.supply(() ->
                 TestClient.concurrently(files.size(), number -> {
                     space.mover.moveNow(SpaceWithStores.NAME, files.get(number), TWO_COPIES);
                     return number;

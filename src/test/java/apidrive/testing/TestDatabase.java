@@ -26,6 +26,7 @@ import javax.sql.DataSource;
 
 import apidrive.chunk.Lease;
 import apidrive.chunk.postgres.PostgresChunkStore;
+import apidrive.common.job.Background;
 import apidrive.common.job.Threads;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Migrations;
@@ -272,7 +273,7 @@ public final class TestDatabase implements AutoCloseable {
         try (Connection connection = runner().getConnection()) {
             connection.setAutoCommit(false);
             first.on(connection);
-            CompletableFuture<Void> other = CompletableFuture.runAsync(() -> new Database(runner()).run(second));
+            CompletableFuture<Void> other = Background.run(() -> new Database(runner()).run(second));
             await().until(() -> other.isDone() || lockWaiters() > 0);
             connection.commit();
             other.join();

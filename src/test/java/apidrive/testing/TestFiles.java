@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 import apidrive.api.files.ChangesHandler;
+import apidrive.common.job.Background;
 import apidrive.common.wire.Document;
 import apidrive.object.read.InlineBytes;
 
@@ -58,7 +59,7 @@ public final class TestFiles {
 
     /** Sends a request to the change feed of a node in this process, and returns when the request waits there. */
     public static CompletableFuture<Reply> waitForChange(TestClient client, String url) {
-        CompletableFuture<Reply> reply = CompletableFuture.supplyAsync(() -> client.get(url));
+        CompletableFuture<Reply> reply = Background.supply(() -> client.get(url));
         await().until(() -> Thread.getAllStackTraces().values().stream().flatMap(Arrays::stream).anyMatch(frame ->
                 frame.getClassName().equals(ChangesHandler.class.getName()) && frame.getMethodName().equals("pause")));
         return reply;

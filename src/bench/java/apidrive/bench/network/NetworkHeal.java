@@ -25,6 +25,7 @@ import apidrive.bench.measure.Statistics;
 import apidrive.bench.measure.WarmUp;
 import apidrive.bench.server.NodeNetwork;
 import apidrive.bench.server.Testbed;
+import apidrive.common.job.Background;
 import apidrive.common.wire.ChunkId;
 import org.postgresql.PGConnection;
 
@@ -110,7 +111,7 @@ public final class NetworkHeal implements Section {
                     Connection target = testbed.databases().superuser(COPIED);
                  PipedOutputStream out = new PipedOutputStream();
                          PipedInputStream in = new PipedInputStream(out, PIPE)) {
-                CompletableFuture<Void> reading = CompletableFuture.runAsync(() -> {
+                CompletableFuture<Void> reading = Background.run(() -> {
                     try (out) {
                         source.unwrap(PGConnection.class).getCopyAPI().copyOut(OUT.formatted(max), out);
                     } catch (Exception e) {

@@ -51,6 +51,7 @@ import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
+import apidrive.common.job.Background;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -194,7 +195,7 @@ class EndedAccessTest {
         try (Connection change = node.directory().superuser().getConnection()) {
             change.setAutoCommit(false);
             Accounts.setDisabled(change, "disabled-meanwhile", true, new Audit.Actor("operator", null));
-            CompletableFuture<Integer> signIn = CompletableFuture.supplyAsync(() -> stranger
+            CompletableFuture<Integer> signIn = Background.supply(() -> stranger
                     .json("POST", "/api/drive/jwt", "Name", "disabled-meanwhile", "Password", PASSWORD).status());
             await().until(() -> signIn.isDone() || node.directory().number("""
                     SELECT count(*) FROM pg_stat_activity

@@ -16,12 +16,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 
 import apidrive.api.s3.TestS3;
 import apidrive.api.sync.SyncApp;
 import apidrive.app.Shared;
 import apidrive.app.TestNode;
+import apidrive.common.job.Background;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.directory.features.share.Share;
@@ -78,7 +78,7 @@ class GroupsTest {
             slowChange.setAutoCommit(false);
             Sql.run(slowChange, "SELECT FROM directory.account WHERE name = ? FOR NO KEY UPDATE", editor.name());
 
-            assertThat(CompletableFuture.supplyAsync(() -> TestAccounts.jwt(editor.browser())))
+            assertThat(Background.supply(() -> TestAccounts.jwt(editor.browser())))
                     .succeedsWithin(Duration.ofSeconds(30));
         }
     }
@@ -90,7 +90,7 @@ class GroupsTest {
             Sql.run(upload, "SELECT pg_advisory_xact_lock_shared(('x' || encode(sha256(?::text::bytea), 'hex'))"
                     + "::bit(64)::bigint)", editor.name());
 
-            assertThat(CompletableFuture.supplyAsync(() -> manager.browser().delete(member(editor)).status()))
+            assertThat(Background.supply(() -> manager.browser().delete(member(editor)).status()))
                     .succeedsWithin(Duration.ofSeconds(15)).isEqualTo(204);
         }
     }

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
+import apidrive.common.job.Background;
 import apidrive.common.wire.Document;
 import apidrive.directory.base.secret.Secret;
 import apidrive.testing.Reply;
@@ -84,7 +85,7 @@ class SignInTest {
     @Test
     void only_one_concurrent_use_of_a_link_succeeds() {
         String token = linkToken(node);
-        List<CompletableFuture<Integer>> all = IntStream.range(0, 4).mapToObj(_ -> CompletableFuture.supplyAsync(
+        List<CompletableFuture<Integer>> all = IntStream.range(0, 4).mapToObj(_ -> Background.supply(
                 () -> signIn(adminApi(node), token).status())).toList();
 
         assertThat(all.stream().map(CompletableFuture::join)).containsExactlyInAnyOrder(200, 401, 401, 401);

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
 import apidrive.app.launch.WarProcess;
+import apidrive.common.job.Background;
 import apidrive.common.tree.TreeShape;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
@@ -42,7 +43,7 @@ class KilledUploadIT {
             upload = tus(url).with("Upload-Length", Long.toString(SIZE)).post("/api/drive/upload").headers()
                     .firstValue("Location").orElseThrow();
             InputStream stalling = new Stalling(new GeneratedBytes(STALL), killed);
-            CompletableFuture<Integer> part = CompletableFuture.supplyAsync(() -> append(url, upload, 0, stalling));
+            CompletableFuture<Integer> part = Background.supply(() -> append(url, upload, 0, stalling));
             Counts counts = new Counts(folder.resolve("data"));  // not HEAD, which would save the progress itself
             Awaitility.await().pollInterval(Duration.ofMillis(500))
                     .until(() -> counts.ofDirectory().number("SELECT received FROM directory.upload")

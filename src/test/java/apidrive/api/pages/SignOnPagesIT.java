@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import apidrive.api.sync.login.LoginFlow;
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
+import apidrive.common.job.Background;
 import apidrive.testing.OidcProvider;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
@@ -152,7 +153,7 @@ class SignOnPagesIT {
     /** Runs a command, allows its request in the browser, and returns its output. */
     private String allow(Object... arguments) {
         StringWriter err = new StringWriter();
-        CompletableFuture<Cli.Run> run = CompletableFuture.supplyAsync(() -> Cli.runShowingErrors(err, arguments));
+        CompletableFuture<Cli.Run> run = Background.supply(() -> Cli.runShowingErrors(err, arguments));
         browser.await(() -> "a link in: " + err, () -> err.toString().matches("(?s).*#program/.*\n"));
         browser.clearLogsAndOpen(URI.create(err.toString().lines().reduce((one, last) -> last).orElseThrow()));
         browser.screenshot("sign-on-command-line");

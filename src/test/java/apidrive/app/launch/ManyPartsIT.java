@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import apidrive.common.job.Background;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
@@ -106,7 +107,7 @@ class ManyPartsIT {
         try (Connection blocker = database.runner().getConnection()) {
             blocker.setAutoCommit(false);
             Sql.rows(blocker, "SELECT FROM directory.multipart_upload FOR UPDATE", _ -> true);
-            sent = CompletableFuture.supplyAsync(() -> concurrently(REQUESTS, _ -> request.get().status()));
+            sent = Background.supply(() -> concurrently(REQUESTS, _ -> request.get().status()));
             Thread.sleep(BLOCKED.toMillis());  // lets the requests pile up
             blocker.rollback();
         }

@@ -26,6 +26,7 @@ import apidrive.common.config.KeyFile;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.SecretFile;
 import apidrive.common.config.Settings;
+import apidrive.common.job.Background;
 import apidrive.directory.base.secret.MasterKey;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFactor;
@@ -62,7 +63,7 @@ class KeyReplacementIT {
             assertThat(admin.get("master-key").text()).contains("\"IsSaved\":true");
             JoinToken oldToken = JoinToken.parse(token(a)).orElseThrow();
             AtomicBoolean isDone = new AtomicBoolean();
-            CompletableFuture<Void> load = CompletableFuture.runAsync(() -> writeAndRead(ada, ada.at(b), isDone));
+            CompletableFuture<Void> load = Background.run(() -> writeAndRead(ada, ada.at(b), isDone));
             KeyReplacement keys = new KeyReplacement(config("a", a), List.of(c.uri("").toString()));
 
             keys.add();

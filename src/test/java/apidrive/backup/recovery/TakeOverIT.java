@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import apidrive.DocumentedCommands;
+import apidrive.common.job.Background;
 import apidrive.directory.base.connection.DataFingerprint;
 import apidrive.postgres.failover.SavedGroup;
 import apidrive.postgres.failover.rules.Roster;
@@ -101,7 +102,7 @@ class TakeOverIT {
             old.load(reader);
         }
         CompletableFuture<String> command =
-                CompletableFuture.supplyAsync(() -> machine.command(tool -> new NewPasswords(tool).run()));
+                Background.supply(() -> machine.command(tool -> new NewPasswords(tool).run()));
         await().until(() -> {
             machine.web().put(PUBLIC + "load", new byte[0], SECRET).is(201);
             machine.web().delete(PUBLIC + "load", SECRET).is(204);

@@ -39,6 +39,7 @@ import apidrive.backup.storage.BackupLocation;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.job.Background;
 import apidrive.common.wire.Digest;
 import apidrive.testing.Ports;
 import apidrive.testing.Reply;
@@ -102,7 +103,7 @@ class BackupIT {
                 admin.ok("POST", "/api/admin/tokens", "Name", "backup").text("Token").orElseThrow());
         storeOfEveryKind(admin);
         AtomicBoolean isLoaded = new AtomicBoolean(true);
-        CompletableFuture<Void> load = CompletableFuture.runAsync(() -> writeAndDelete(isLoaded));
+        CompletableFuture<Void> load = Background.run(() -> writeAndDelete(isLoaded));
         await().until(() -> ACKNOWLEDGED.size() > 2);
         writtenBefore = List.copyOf(ACKNOWLEDGED);
         runDocumented(DocumentedCommands.blocks("operate/backup-command.md").get(0));

@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
 import apidrive.chunk.Summary;
+import apidrive.common.job.Background;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.IdPrefix;
 import apidrive.testing.TestDatabase;
@@ -87,7 +88,7 @@ class ChunkSumJobTest {
 
     @Test
     void sums_stay_right_while_two_jobs_and_a_writer_run() {
-        CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
+        CompletableFuture<Void> writer = Background.run(() -> {
             for (int first = 0; first < CHUNKS; first += 50) {
                 database.execute(INSERT.formatted(first, first + 49));
             }

@@ -31,6 +31,7 @@ import apidrive.chunk.MemoryBlockList;
 import apidrive.chunk.Put;
 import apidrive.chunk.PutResult;
 import apidrive.chunk.Slots;
+import apidrive.common.job.Background;
 import apidrive.common.job.Progress;
 import apidrive.common.sql.Database;
 import apidrive.testing.TestDatabase;
@@ -141,7 +142,7 @@ class PartitionSweeperTest {
         try (Connection dump = database.superuser().getConnection(); Statement statement = dump.createStatement()) {
             dump.setAutoCommit(false);
             statement.execute("LOCK TABLE apidrive.chunk_data IN ACCESS SHARE MODE");
-            CompletableFuture<Boolean> hasMore = CompletableFuture.supplyAsync(() -> store.sweep(now));
+            CompletableFuture<Boolean> hasMore = Background.supply(() -> store.sweep(now));
             Set<String> awaited = new HashSet<>();
             await().until(() -> {
                 awaited.addAll(database.texts("""

@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -36,6 +35,7 @@ import apidrive.chunk.PutResult;
 import apidrive.chunk.Releases;
 import apidrive.common.fsck.Check;
 import apidrive.common.fsck.Finding;
+import apidrive.common.job.Background;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Chunk;
@@ -138,7 +138,7 @@ class PinsTest {
         try (Connection other = tenant.superuser().getConnection()) {
             other.setAutoCommit(false);
             Sql.run(other, "SELECT FROM apidrive.chunk FOR UPDATE");
-            Future<?> put = CompletableFuture.runAsync(() -> store.put(List.of(pinned(A, OTHER)), MONTH.from(NOON)));
+            Future<?> put = Background.run(() -> store.put(List.of(pinned(A, OTHER)), MONTH.from(NOON)));
             Awaitility.await().until(() -> tenant.number("""
                     SELECT count(*) FROM pg_stat_activity
                      WHERE datname = current_database() AND cardinality(pg_blocking_pids(pid)) > 0""") > 0);

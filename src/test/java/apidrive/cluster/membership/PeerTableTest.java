@@ -18,6 +18,7 @@ import apidrive.cluster.membership.member.Member;
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.cluster.membership.member.ObservedState;
 import apidrive.cluster.membership.member.Profile;
+import apidrive.common.job.Background;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.NodeId;
 import apidrive.testing.TestDatabase;
@@ -39,7 +40,7 @@ class PeerTableTest {
     @Test
     void concurrent_starts_all_get_the_same_key() {
         List<CompletableFuture<PeerTable.Own>> all = IntStream.range(0, 4)
-                .mapToObj(_ -> CompletableFuture.supplyAsync(store::own)).toList();
+                .mapToObj(_ -> Background.supply(store::own)).toList();
         List<NodeId> ids = all.stream().map(one -> one.join().key().id()).distinct().toList();
 
         assertThat(ids).hasSize(1);

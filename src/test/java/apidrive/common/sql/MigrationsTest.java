@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import apidrive.app.TestNode;
+import apidrive.common.job.Background;
 import apidrive.testing.LaterBuild;
 import apidrive.testing.LogRecorder;
 import apidrive.testing.TestClient;
@@ -94,7 +95,7 @@ class MigrationsTest {
         try (Connection slow = database.owner().getConnection(); LogRecorder log = new LogRecorder()) {
             slow.setAutoCommit(false);
             Sql.run(slow, "SELECT FROM apidrive.node");
-            CompletableFuture<Void> migration = CompletableFuture.runAsync(() -> migrateLater("add", ADD_COLUMN));
+            CompletableFuture<Void> migration = Background.run(() -> migrateLater("add", ADD_COLUMN));
             await().until(() -> log.lines().stream().anyMatch(line -> line.contains("the migration begins again")));
 
             assertThat(database.number("SELECT count(*) FROM apidrive.node")).isOne();
@@ -118,7 +119,7 @@ class MigrationsTest {
     @Test
     void a_killed_migration_leaves_nothing_and_can_run_again() {
         CompletableFuture<Void> migration =
-                CompletableFuture.runAsync(() -> migrateLater("add", ADD_COLUMN + "SELECT pg_sleep(3600)"));
+                Background.run(() -> migrateLater("add", ADD_COLUMN + "SELECT pg_sleep(3600)"));
         await().until(() -> !database.texts("""
                 SELECT pg_terminate_backend(pid) FROM pg_stat_activity
                  WHERE datname = current_database() AND wait_event = 'PgSleep'""").isEmpty());

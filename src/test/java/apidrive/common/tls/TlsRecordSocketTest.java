@@ -9,11 +9,11 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 import apidrive.cluster.transport.OutgoingHttp;
+import apidrive.common.job.Background;
 import apidrive.testing.TestTls;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
@@ -42,7 +42,7 @@ class TlsRecordSocketTest {
                         .createServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
                 CloseableHttpClient client = OutgoingHttp.client(OutgoingHttp.connections(1)
                         .setTlsSocketStrategy(new DefaultClientTlsStrategy(tls))).build()) {
-            CompletableFuture.runAsync(() -> answer(server, new byte[partBytes], partsPerKey));
+            Background.run(() -> answer(server, new byte[partBytes], partsPerKey));
             return client.execute(new HttpGet("https://127.0.0.1:" + server.getLocalPort()),
                     answer -> answer.getEntity().getContent().transferTo(OutputStream.nullOutputStream()));
         }

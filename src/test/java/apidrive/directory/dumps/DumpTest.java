@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 
+import apidrive.common.job.Background;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Migrations;
 import apidrive.common.sql.Schema;
@@ -292,7 +293,7 @@ class DumpTest {
         try (Connection migration = database.owner().getConnection()) {
             migration.setAutoCommit(false);
             Sql.run(migration, "ALTER TABLE directory.account ADD luck float DEFAULT random()");
-            CompletableFuture<Void> written = CompletableFuture.runAsync(() -> write(database));
+            CompletableFuture<Void> written = Background.run(() -> write(database));
             await().until(() -> database.lockWaiters() > 0);
             migration.commit();
             written.join();

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 
+import apidrive.common.job.Background;
 import apidrive.testing.TestThreads;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,7 @@ class BufferGrowthTest {
     void a_route_waits_for_the_check() {
         growth.add(101);
 
-        CompletableFuture<Void> route = CompletableFuture.runAsync(growth::awaitCheck);
+        CompletableFuture<Void> route = Background.run(growth::awaitCheck);
 
         await().until(() -> route.isDone() || !TestThreads.in("BufferGrowth.awaitCheck").isEmpty());
         assertThat(route).isNotDone();

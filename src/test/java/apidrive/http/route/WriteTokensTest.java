@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
+import apidrive.common.job.Background;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
 import apidrive.directory.base.secret.Secret;
@@ -172,7 +173,7 @@ class WriteTokensTest {
             try (TestNode sibling = TestNode.start(other.database(), Map.of("public-access", "read"))) {
                 TestClient there = TestClient.of(sibling);
                 List<CompletableFuture<Integer>> many = IntStream.range(0, 24)
-                        .mapToObj(i -> CompletableFuture.supplyAsync(() ->
+                        .mapToObj(i -> Background.supply(() ->
                         there.put("/api/drive/chunk", random(100 + i), "Authorization",
                                 authorization("Bearer", good)).status())).toList();
                 assertThat(many.stream().map(CompletableFuture::join)).containsOnly(200);

@@ -20,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 
 import apidrive.app.TestNode;
 import apidrive.cluster.transport.PeerAddress;
+import apidrive.common.job.Background;
 import apidrive.legacy.dtfc.OriginalServer.Behaviour;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
@@ -188,7 +189,7 @@ class PeerLoadTest {
         original.waitFor(gate);
         try (TestNode node = node(original.url())) {
             TestClient web = TestClient.of(node);
-            CompletableFuture<Reply> first = CompletableFuture.supplyAsync(() -> web.get("/" + hash));
+            CompletableFuture<Reply> first = Background.supply(() -> web.get("/" + hash));
             Awaitility.await().until(() -> !original.requests().isEmpty());
             Reply second = web.get("/" + hash);
             assertThat(second.status()).isEqualTo(503);

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
 import apidrive.client.Cli;
+import apidrive.common.job.Background;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.Document;
@@ -341,7 +342,7 @@ class StrangersTest {
             Sql.run(blocker, setDamage.formatted("now()"));  // hides it; a real store would wait for the lock too
             blocker.setAutoCommit(false);
             Sql.run(blocker, "LOCK apidrive.lease_owner IN SHARE MODE");
-            renewal = CompletableFuture.supplyAsync(() -> eve.postBson("/api/drive/batch/renew", ids));
+            renewal = Background.supply(() -> eve.postBson("/api/drive/batch/renew", ids));
             await().until(() -> node.database().number("""
                     SELECT count(*) FROM pg_locks WHERE relation = 'apidrive.lease_owner'::regclass AND NOT granted
                        AND database = (SELECT oid FROM pg_database WHERE datname = current_database())""") > 0);

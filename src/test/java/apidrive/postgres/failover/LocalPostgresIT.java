@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.cluster.membership.member.NodeKey;
+import apidrive.common.job.Background;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.tls.ServerCertificate;
@@ -78,7 +79,7 @@ class LocalPostgresIT {
     void a_standby_cloned_during_writes_fences_its_primary_and_has_every_confirmed_row() throws Exception {
         GroupRecord open = record(1, first, second, Roster.Protection.FULL);
         AtomicInteger confirmed = new AtomicInteger();
-        CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> first.database().autocommit(connection -> {
+        CompletableFuture<Void> writer = Background.run(() -> first.database().autocommit(connection -> {
             while (confirmed.get() < 1_000_000) {
                 Sql.run(connection, "INSERT INTO name SELECT ? FROM pg_sleep(0.005)", confirmed.get());
                 confirmed.incrementAndGet();

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
 import apidrive.app.TestNode;
+import apidrive.common.job.Background;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
@@ -88,7 +89,7 @@ class RestoredTreeTest {
         CompletableFuture<Boolean> isListed;
         try (Connection blocker = node.directory().superuser().getConnection()) {
             Sql.run(blocker, "SELECT pg_advisory_lock(1, 1)");
-            isListed = CompletableFuture.supplyAsync(this::isListed);
+            isListed = Background.supply(this::isListed);
             await().until(() -> node.directory().number("SELECT count(*) FROM pg_stat_activity "
                     + "WHERE wait_event = 'advisory' AND datname = current_database()") > 0);
 

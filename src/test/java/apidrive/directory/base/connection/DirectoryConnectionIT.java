@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 import apidrive.app.TestNode;
+import apidrive.common.job.Background;
 import apidrive.common.sql.Sql;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
@@ -117,7 +117,7 @@ class DirectoryConnectionIT {
             blocker.setAutoCommit(false);
             Sql.run(blocker, "LOCK directory.heartbeat IN EXCLUSIVE MODE; LOCK directory.entry");
 
-            Reply waiting = CompletableFuture.supplyAsync(() -> TestClient.of(node).get(FILE)).get();
+            Reply waiting = Background.supply(() -> TestClient.of(node).get(FILE)).get();
 
             assertThat(waiting.is(503).header("Retry-After")).isNotEmpty();
             assertRefused(DirectoryState.UNREACHABLE);

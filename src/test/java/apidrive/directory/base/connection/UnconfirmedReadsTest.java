@@ -6,8 +6,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
+import apidrive.common.job.Background;
 import apidrive.common.problem.Problem;
 import apidrive.common.sql.Database;
 import apidrive.directory.base.connection.UnconfirmedReads.Server;
@@ -72,7 +72,7 @@ class UnconfirmedReadsTest {
     @Test
     void what_another_thread_reads_for_a_request_must_be_confirmed_too() {
         UnconfirmedReads reads = UnconfirmedReads.track(tracked);
-        CompletableFuture.runAsync(() -> {
+        Background.run(() -> {
             try (UnconfirmedReads.Others others = UnconfirmedReads.forOthers()) {
                 tracked.run(_ -> others.add(reads));
             }

@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import apidrive.common.job.Background;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.tree.Label;
@@ -103,7 +104,7 @@ class SharedPinsTest extends RowsOnly {
             first.setAutoCommit(false);
             deleteVersions(first, "ada");
             CompletableFuture<Void> second =
-                    CompletableFuture.runAsync(() -> runner.run(connection -> deleteVersions(connection, "bob")));
+                    Background.run(() -> runner.run(connection -> deleteVersions(connection, "bob")));
             Awaitility.await().until(() -> second.isDone() || database.lockWaiters() > 0);
             first.commit();
             second.join();

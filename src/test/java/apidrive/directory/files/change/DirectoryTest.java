@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 import apidrive.cluster.replication.SmallNetwork;
+import apidrive.common.job.Background;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -79,7 +80,7 @@ class DirectoryTest {
         put("a", "public");
         try (Connection writer = lockContents(); Statement statement = writer.createStatement()) {
             CompletableFuture<FileVersion> read =
-                    CompletableFuture.supplyAsync(() -> listing.open(file("a"), CALLER, Optional.empty()));
+                    Background.supply(() -> listing.open(file("a"), CALLER, Optional.empty()));
             awaitBlockedStatement();
             statement.execute("DELETE FROM directory.right");
             statement.execute("UPDATE directory.version SET metadata = '{\"content\": \"secret\"}'");
@@ -94,7 +95,7 @@ class DirectoryTest {
         put("a", "old");
         try (Connection writer = lockContents()) {
             CompletableFuture<Long> room =
-                    CompletableFuture.supplyAsync(() -> directory.requirePut(file("a"), CALLER, Precondition.NONE));
+                    Background.supply(() -> directory.requirePut(file("a"), CALLER, Precondition.NONE));
             awaitBlockedStatement();
             Change change = changeOn(writer);
             change.delete(change.lock(file("a")));
@@ -194,7 +195,7 @@ class DirectoryTest {
         List<CompletableFuture<Void>> writers = new ArrayList<>();
         for (int writer = 0; writer < 4; writer++) {
             String name = "writer " + writer + " file ";
-            writers.add(CompletableFuture.runAsync(() -> {
+            writers.add(Background.run(() -> {
                 for (int i = 0; i < 100; i++) {
                     long now = System.nanoTime();
                     put("busy/folder/" + name + i, "x");
@@ -369,7 +370,7 @@ class DirectoryTest {
             Directory.put(changeOn(writer),
                     file("a/" + LONG + "12"), Precondition.NONE, draft("x"));
             Sql.run(writer, "LOCK directory.version IN SHARE MODE");
-            CompletableFuture<String> copy = CompletableFuture.supplyAsync(() -> outcome(() -> copy("a/", "ab/")));
+            CompletableFuture<String> copy = Background.supply(() -> outcome(() -> copy("a/", "ab/")));
             awaitBlockedStatement();
             writer.commit();
 
@@ -405,7 +406,7 @@ class DirectoryTest {
         directory.copy(file("one"), Optional.empty(), file("two"), CALLER, Precondition.NONE, false);
         CompletableFuture<Void> other = directory.change(Action.WRITE, file("one"), CALLER, change -> {
             change.delete(change.lock(file("one")));
-            CompletableFuture<Void> begun = CompletableFuture.runAsync(() ->
+            CompletableFuture<Void> begun = Background.run(() ->
                     directory.delete(file("two"), CALLER, Precondition.NONE, false));
             begun.copy().completeOnTimeout(null, 1, TimeUnit.SECONDS).join();  // it waits for this transaction
             return begun;

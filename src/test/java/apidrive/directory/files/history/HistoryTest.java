@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.cluster.status.Capacity;
+import apidrive.common.job.Background;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Disk;
@@ -327,7 +328,7 @@ class HistoryTest {
         CompletableFuture<Void> deletion = directory.change(Action.TRASH, path("own/a"), ada, change -> {
             Trash.add(change, path("own/a"), NONE);
             CompletableFuture<Void> waiting =
-                    CompletableFuture.runAsync(() -> directory.deleteVersion(path("own/a"), 1, ada, NONE));
+                    Background.run(() -> directory.deleteVersion(path("own/a"), 1, ada, NONE));
             await().until(() -> database.lockWaiters() > 0);
             return waiting;
         });

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import apidrive.cluster.replication.SmallNetwork;
+import apidrive.common.job.Background;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Database;
@@ -166,7 +166,7 @@ class FoldTest {
     void a_change_that_commits_late_gets_a_later_position() {
         directory.run(Action.CREATE, path("slow/"), ada, change -> {
             Directory.createFolder(change, path("slow/"));
-            CompletableFuture.runAsync(() -> {
+            Background.run(() -> {
                 put("fast", 1);
                 fold();
             }).join();

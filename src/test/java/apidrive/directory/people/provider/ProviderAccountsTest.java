@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import apidrive.common.job.Background;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
@@ -357,7 +358,7 @@ class ProviderAccountsTest {
         try (Connection holder = database.runner().getConnection()) {
             holder.setAutoCommit(false);
             Accounts.lock(holder, "eve");
-            waiting = CompletableFuture.runAsync(switch (step) {
+            waiting = Background.run(switch (step) {
                 case "admit" -> () -> admit("eve", "eve", "sales");
                 case "open" -> () -> openSession(eve);
                 case "disable" -> () -> new Leavers(runner, PROVIDER).disable("eve");
@@ -401,7 +402,7 @@ class ProviderAccountsTest {
             request.setAutoCommit(false);
             Sql.run(request, "SELECT FROM directory.session FOR KEY SHARE");
 
-            assertThat(CompletableFuture.supplyAsync(() -> signIn(PROVIDER, "ada")))
+            assertThat(Background.supply(() -> signIn(PROVIDER, "ada")))
                     .succeedsWithin(Duration.ofSeconds(20));
             request.rollback();
         }
@@ -417,7 +418,7 @@ class ProviderAccountsTest {
         try (Connection signIn = database.runner().getConnection()) {
             signIn.setAutoCommit(false);
             Sql.run(signIn, "SELECT FROM directory.credential WHERE kind = 'password' FOR NO KEY UPDATE");
-            CompletableFuture<Void> deleted = CompletableFuture.runAsync(() -> accounts.delete("ada", root));
+            CompletableFuture<Void> deleted = Background.run(() -> accounts.delete("ada", root));
             awaitBlocked();
 
             Sql.run(signIn, "SELECT FROM directory.account FOR KEY SHARE");  // as the insert of its session does

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import apidrive.common.job.Background;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.RowsOnly;
 import apidrive.directory.base.path.FilePath;
@@ -39,7 +39,7 @@ class KeyDeletionsTest extends RowsOnly {
         put(ada, "ada/trashed", 1);
         put(ada, "ada/deleted", 1);
 
-        directory.run(Action.WRITE, path("ada/other"), ada, _ -> CompletableFuture.runAsync(() -> {
+        directory.run(Action.WRITE, path("ada/other"), ada, _ -> Background.run(() -> {
             delete("folder1/folder2/key", Optional.empty());
             trash.add(path("ada/trashed"), ada, NONE);
             directory.delete(path("ada/deleted"), ada, NONE, false);
