@@ -161,7 +161,7 @@ class DesktopsIT {
                 "--fingerprint", "0".repeat(64));
                 TestDesktop unpinned = TestDesktop.start("-s", TLS_URL, "-n", guid, "-p", folder, "-z", "1MB")) {
             pinned.await("its key is not that of the server where this member is registered", 1);
-            unpinned.await("cannot connect to " + TLS_URL + ": PKIX", 1);
+            unpinned.await("cannot connect to " + TLS_URL + ": (certificate_unknown) PKIX", 1);
         }
 
         TestDesktop.restart(folder.resolve("a"), "--fingerprint", member.text("Fingerprint").orElseThrow()).close();
