@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,7 +37,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Damages the databases of a real network and repairs them with {@code apidrive fsck}. */
+/**
+ * Damages the databases of a real network and repairs them with {@code apidrive fsck}. Jobs run only when a test asks
+ * for them, because sync and heal would otherwise repair the damage before fsck finds it.
+ */
 class FsckIT {
     private static final int NODES = 3;
     private static final String FILES = "/api/drive/files/public/";
@@ -53,7 +58,9 @@ class FsckIT {
     static void start() throws Exception {
         Path key = Files.writeString(folder.resolve("key"),
                 "a key that the nodes of this test share, and long enough");
-        network = TestNetwork.start(NODES, TestNetwork.closed(key));
+        Map<String, String> settings = new HashMap<>(TestNetwork.closed(key));
+        settings.put("min-job-wait", "P1D");
+        network = TestNetwork.start(NODES, settings);
         Database database = new Database(network.directory().runner());
         token = Files.writeString(folder.resolve("token"), database.inTransaction(connection ->
                 Credentials.create(connection, Credential.Draft.nodeToken("test", true)).text()));
@@ -74,6 +81,10 @@ class FsckIT {
     @Test
     void makes_a_missing_copy_on_this_server_and_on_another() {
         ChunkId root = put("lost/a b", Cli.bytes(200_000, 1));
+        Awaitility.await().until(() -> {  // so that only the hints of fsck can make the copy
+            requestJobs("hint-acks");
+            return database(0).number("SELECT count(*) FROM apidrive.heal WHERE chunk = '" + root + "'") == 0;
+        });
         lose(0, root);
         assertThat(fsck()).satisfies(run -> {
             assertThat(run.code()).isEqualTo(ExitCode.INCOMPLETE);
@@ -84,7 +95,10 @@ class FsckIT {
         for (int node : new int[] {0, 2}) {
             lose(node, root);
             assertRepairs("copies-missing " + root);
-            Awaitility.await().untilAsserted(FsckIT::assertNoFaults);
+            Awaitility.await().untilAsserted(() -> {
+                requestJobs("heal");
+                assertNoFaults();
+            });
             assertThat(database(node).number("SELECT count(*) FROM apidrive.chunk WHERE id = '" + root + "'")).isOne();
         }
     }
@@ -102,7 +116,7 @@ class FsckIT {
             assertThat(run.out()).contains("found: 0, repaired: 0, unknown: 1; no answer from: ")
                     .doesNotContain("missing");
         }));
-        lose(2, leaf);  // before the node can sync
+        lose(2, leaf);
         network.restart(2);
         network.awaitAllActive();
         assertThat(fsck("--repair")).satisfies(run -> {
@@ -207,6 +221,7 @@ class FsckIT {
                 if (i % 2 == 1) {
                     call("DELETE", FILES + "new/" + (i - 1), null);
                 }
+                requestJobs("directory-lock", "releases", "pin-deletion");
             }
             return null;
         });
@@ -224,6 +239,15 @@ class FsckIT {
         }
         executor.shutdown();
         assertNoFaults();
+    }
+
+    /** Lets every node begin a step of these jobs. */
+    private static void requestJobs(String... names) {
+        for (int node = 0; node < NODES; node++) {
+            for (String name : names) {
+                assertThat(network.node(node).jobs().runNow(name)).as(name).isTrue();
+            }
+        }
     }
 
     private static void assertRepairs(String finding) {
