@@ -110,7 +110,8 @@ class ReleaseTablesTest {
     void a_commit_waits_for_a_release_in_progress_and_fails() {
         expire(ONE);
         CompletableFuture<Void> isReleasing = new CompletableFuture<>();
-        CompletableFuture<Integer> commit = isReleasing.thenApplyAsync(_ -> database.update(COMMIT, ONE));
+        CompletableFuture<Integer> commit =
+                isReleasing.thenApplyAsync(_ -> database.update(COMMIT, ONE), task -> new Thread(task).start());
 
         new PostgresDirectoryPins(database.withCheckBeforeCommit(_ -> {
             isReleasing.complete(null);
