@@ -38,4 +38,9 @@ public final class DriveApplication extends ResourceConfig {
         property(CommonProperties.PROVIDER_DEFAULT_DISABLE, "ALL");
         property(ServerProperties.FEATURE_AUTO_DISCOVERY_DISABLE, true);
     }
+
+    /** Removes the filter from Jersey's logger, which Tomcat keeps after the application has stopped. */
+    static void removeLogFilter() {
+        ANSWERS.setFilter(null);
+    }
 }

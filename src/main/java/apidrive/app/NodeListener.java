@@ -114,7 +114,7 @@ public final class NodeListener implements ServletContextListener {
         if (node != null) {
             node.close();
         }
-        deregisterDriver();
+        releaseClasses();
     }
 
     private void start(boolean isFailFast) {
@@ -171,12 +171,13 @@ public final class NodeListener implements ServletContextListener {
         }
     }
 
-    /** A registered driver would prevent the container from unloading this application's classes. */
+    /** Removes the JVM's references to this application's classes, so that the container can unload them. */
     @SuppressWarnings("ReferenceEquality")  // a class loader has only its identity
-    private static void deregisterDriver() {
+    private static void releaseClasses() {
         if (NodeListener.class.getClassLoader() == ClassLoader.getSystemClassLoader()) {
             return;
         }
+        DriveApplication.removeLogFilter();
         for (Driver driver : Collections.list(DriverManager.getDrivers())) {
             if (driver.getClass().getClassLoader() == NodeListener.class.getClassLoader()) {
                 try {

@@ -24,7 +24,8 @@ public final class JsonFactories {
     static JsonFactoryBuilder builder(long maxTokens) {
         return JsonFactory.builder()
                 .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)  // stored and signed JSON escapes emoji
-                .recyclerPool(JsonRecyclerPools.threadLocalPool())  // a factory for one parser also reuses buffers
+                // All factories share their buffers. Buffers on a container's threads would outlive the application.
+                .recyclerPool(JsonRecyclerPools.sharedBoundedPool())
                 .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH)
                         .maxStringLength(MAX_STRING_LENGTH).maxTokenCount(maxTokens).build())
                 .streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build());
