@@ -38,7 +38,7 @@
     <jetty.version>12.1.16</jetty.version>
     <!-- The newest that the repository has of the distribution for ops/test/jetty, and of the plugin for "mvn jetty:run" -->
     <jetty.home.version>12.1.12</jetty.home.version>
-    <jetty.plugin.version>12.1.12</jetty.plugin.version>
+    <jetty.plugin.version>12.1.8</jetty.plugin.version>
     <commonmark.version>0.33.0</commonmark.version>
     <jackson.version>3.3.1</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
