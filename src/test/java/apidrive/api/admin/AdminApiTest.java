@@ -216,7 +216,8 @@ class AdminApiTest {
         assertThat(admin.post("jobs/expiry/run").status()).isEqualTo(204);
         Awaitility.await().untilAsserted(() -> assertThat(value(admin.get("jobs").documents(), "expiry")
                 .number("Steps").getAsLong()).isGreaterThan(steps));
-        assertThat(value(admin.get("jobs").documents(), "expiry").text("NextRun")).isPresent();
+        Awaitility.await().untilAsserted(() ->  // a job has no next run until its step has ended
+                assertThat(value(admin.get("jobs").documents(), "expiry").text("NextRun")).isPresent());
         assertThat(admin.post("jobs/nonsense/run").status()).isEqualTo(404);
     }
 

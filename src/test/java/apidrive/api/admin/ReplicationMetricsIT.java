@@ -47,58 +47,55 @@ class ReplicationMetricsIT {
     }
 
     @Test
-    void views_and_metrics_follow_a_network_that_loses_its_servers() throws Exception {
+    void views_and_metrics_follow_a_network_that_loses_its_servers() {
         noChunkIsAtRiskWhileAllServersAreUp();
         allPartitionsAreCompleteAfterSync();
         allChunksAreAtRiskOnTheLastServer();
     }
 
-    private static void noChunkIsAtRiskWhileAllServersAreUp() throws SQLException {
+    private static void noChunkIsAtRiskWhileAllServersAreUp() {
         long alone = one.database().number("SELECT count(*) FROM apidrive.chunk WHERE copies = 1");
-        soon(() -> {
-            refreshStatus();
+        awaitStatus(() -> {
             assertThat(rows("SELECT wanted || '/' || known || ': ' || chunks FROM apidrive_view.copies WHERE wanted "
                     + "= 3"))
                     .containsExactly("3/3: " + CHUNKS);
             assertThat(rows("SELECT state || ' ' || chunks FROM apidrive_view.risk "
                     + "JOIN apidrive_view.peers USING (url, state) "
                     + "WHERE NOT is_this_node")).containsExactly("active 0", "active 0");  // may be suspect under load
+            assertThat(rows("SELECT chunks::text FROM apidrive_view.risk JOIN apidrive_view.peers ON id = server "
+                    + "WHERE is_this_node"))
+                    .as("chunks that were stored with copies=1").containsExactly(Long.toString(alone));
         });
-        assertThat(rows("SELECT chunks::text FROM apidrive_view.risk JOIN apidrive_view.peers ON id = server WHERE "
-                + "is_this_node"))
-                .as("chunks that were stored with copies=1").containsExactly(Long.toString(alone));
         awaitMetric("apidrive_copies_chunks{known=\"3\",wanted=\"3\"}", CHUNKS);
         assertThat(TestClient.of(one).metric("apidrive_replication_status_age_seconds")).isBetween(0.0, 40.0);
     }
 
-    private static void allPartitionsAreCompleteAfterSync() throws SQLException {
-        soon(() -> {
+    private static void allPartitionsAreCompleteAfterSync() {
+        awaitStatus(() -> {
             admin.post("network/sync");
-            refreshStatus();
             assertThat(rows("SELECT complete || ' ' || partitions FROM apidrive_view.partitions"))
                     .containsExactly("3 1024");
+            assertThat(rows("SELECT COALESCE(error, 'done') || ' ' || (now() - at < interval '1 minute') FROM "
+                    + "apidrive_view.comparisons"))
+                    .containsExactly("done true", "done true");
+            assertThat(rows("SELECT sum(chunks)::text FROM apidrive_view.partitions"))
+                    .containsExactly(Long.toString(one.database().number("SELECT count(*) FROM apidrive.chunk")));
         });
-        assertThat(rows("SELECT COALESCE(error, 'done') || ' ' || (now() - at < interval '1 minute') FROM "
-                + "apidrive_view.comparisons"))
-                .containsExactly("done true", "done true");
         awaitMetric("apidrive_partitions{complete=\"3\"}", 1_024);
         awaitMetric("apidrive_compared_servers{outcome=\"failed\"}", 0);
-        assertThat(rows("SELECT sum(chunks)::text FROM apidrive_view.partitions"))
-                .containsExactly(Long.toString(one.database().number("SELECT count(*) FROM apidrive.chunk")));
     }
 
-    private static void allChunksAreAtRiskOnTheLastServer() throws SQLException {
+    private static void allChunksAreAtRiskOnTheLastServer() {
         long kept = one.database().number("SELECT count(*) FROM apidrive.chunk");
         network.stop(1);
         network.stop(2);
-        soon(() -> {
-            refreshStatus();
+        awaitStatus(() -> {
             assertThat(rows("SELECT known || ': ' || chunks FROM apidrive_view.copies WHERE wanted = 3"))
                     .containsExactly("1: " + CHUNKS);
+            assertThat(rows("SELECT chunks::text FROM apidrive_view.risk WHERE chunks > 0"))
+                    .containsExactly(Long.toString(kept));
+            assertThat(rows("SELECT DISTINCT complete::text FROM apidrive_view.partitions")).containsExactly("1");
         });
-        assertThat(rows("SELECT chunks::text FROM apidrive_view.risk WHERE chunks > 0"))
-                .containsExactly(Long.toString(kept));
-        assertThat(rows("SELECT DISTINCT complete::text FROM apidrive_view.partitions")).containsExactly("1");
         String id = admin.get("node").document().text("Id").orElseThrow();
         awaitMetric("apidrive_risk_chunks{server=\"" + id + "\"}", kept);
         awaitMetric("apidrive_partitions{complete=\"1\"}", 1_024);
@@ -107,9 +104,15 @@ class ReplicationMetricsIT {
                 .contains("\"Away\":0", "\"Id\":\"" + id + "\",\"Chunks\":" + kept + "}");
     }
 
-    /** Triggers the replication status job, which runs asynchronously. */
-    private static void refreshStatus() {
-        assertThat(admin.post("jobs/replication-status/run").status()).isLessThan(300);
+    /**
+     * Requests counts until all assertions hold together. The job runs asynchronously, and it repeats its last count
+     * while the servers are compared, so one right value does not show that the others are current.
+     */
+    private static void awaitStatus(ThrowingRunnable assertions) {
+        soon(() -> {
+            assertThat(admin.post("jobs/replication-status/run").status()).isLessThan(300);
+            assertions.run();
+        });
     }
 
     /** With gossip this fast, a busy node can count as dead for a moment. Storing a chunk twice is harmless. */
