@@ -225,6 +225,7 @@ class ObjectStoreIT {
 
     @Test
     void an_upload_that_fails_leaves_neither_an_object_nor_parts() {
+        removeUnfinishedUploads();
         InputStream broken = new SequenceInputStream(new ByteArrayInputStream(LARGE), new BulkInput() {
             @Override
             protected int readSome(byte[] into, int offset, int length) throws IOException {
@@ -245,6 +246,7 @@ class ObjectStoreIT {
 
     @Test
     void an_upload_whose_deletion_has_begun_is_not_committed() {
+        removeUnfinishedUploads();
         InputStream late = new SequenceInputStream(new ByteArrayInputStream(LARGE), new BulkInput() {
             @Override
             protected int readSome(byte[] into, int offset, int length) {
@@ -417,6 +419,14 @@ class ObjectStoreIT {
                 UPDATE directory.piece_set SET due_at = now() - interval '1 hour' WHERE state = 'retired';
                 UPDATE directory.piece_deletion SET due_at = now() - interval '1 hour'""");
         runDeletions();
+    }
+
+    /** Removes the uploads that other tests have left in the bucket. The node would take minutes for that. */
+    private static void removeUnfinishedUploads() {
+        await().until(() -> {
+            endRestoreWindow();
+            return unfinishedUploads(bucket) == 0;
+        });
     }
 
     /** Waits for a whole step that began after the call. */
