@@ -128,7 +128,7 @@ public final class TestNode implements AutoCloseable {
         listener = new NodeListener(() -> config, Duration.ofSeconds(1));
         context.addEventListener(listener);
         context.addServlet(DefaultServlet.class, "/");
-        server.setHandler(context);
+        server.setHandler(new BrowserCaching(context));
         server.setErrorHandler(new ErrorPage());
         server.setRequestLog((request, response) ->
                 requests.computeIfAbsent(request.getHttpURI().getPath(), _ -> new LongAdder())
