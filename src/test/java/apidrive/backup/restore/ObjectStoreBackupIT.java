@@ -39,6 +39,7 @@ import apidrive.piece.cloud.TestBucket;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
+import apidrive.testing.Thorough;
 import com.google.common.primitives.Bytes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -175,6 +176,7 @@ class ObjectStoreBackupIT {
         assertThat(bucket.objects()).as("a later backup needs the later file").isEqualTo(objects);
     }
 
+    @Thorough
     @Test
     void fills_an_empty_bucket_with_a_file_of_several_pieces() throws Exception {
         int copies = Piece.MAX_LARGE_BYTES / WHOLE.length + 1;
