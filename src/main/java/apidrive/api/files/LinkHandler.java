@@ -116,16 +116,28 @@ public final class LinkHandler extends FileRoutes {
         }
     }
 
-    /** Whether the path is Nextcloud's {@code /download}. A shared file of that name keeps its address. */
-    private static boolean isDownloadAddress(FilePath inLink, FileRequest shared, Drive drive) {
+    /** Whether the path is Nextcloud's {@code /download}. A shared entry of that name keeps its address. */
+    private boolean isDownloadAddress(FilePath inLink, FileRequest shared, Drive drive) {
         if (!AuthHeaders.isSafe(shared.http()) || shared.has("info") || wantsPreview(shared)) {
             return false;
         }
         if (!shared.path().isFolder()) {
             return !inLink.isTop() && inLink.first(1).name().equals(DOWNLOAD);  // any name may follow
         }
-        return inLink.toString().equals(DOWNLOAD) && (shared.has("path") || shared.has("files")
-                || drive.find(shared.path().child(DOWNLOAD)).isEmpty());
+        return inLink.keys().size() == 1 && inLink.name().equals(DOWNLOAD)
+                && (shared.has("path") || shared.has("files") || !exists(shared.path().child(inLink.key()), drive));
+    }
+
+    private boolean exists(FilePath path, Drive drive) {
+        try {
+            parts.listing().id(path, drive.caller());
+            return true;
+        } catch (ProblemException e) {
+            if (e.problem() != FILE_NOT_FOUND) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /** In a shared folder, {@code path} names a folder, and {@code files} one name in it, or a JSON list of names. */

@@ -49,6 +49,7 @@ class LinkRoutesTest {
             assertThat(visitor.read(route + file + "/download/a.txt")).isEqualTo("a.txt");
             String download = route + folder + "/download";
             assertThat(zipped(download)).contains("a.txt", "sub/deep/d");
+            assertThat(zipped(download + "/")).contains("a.txt", "sub/deep/d");
             assertThat(zipped(download + "?path=/sub")).contains("b.txt").doesNotContain("a.txt");
             assertThat(zipped(download + "?path=%2F&files=sub")).contains("sub/b.txt").doesNotContain("a.txt");
             assertThat(zipped(download + "?path=/sub&files=" + FileUrl.encoded("[\"b.txt\",\"deep\"]")))
@@ -59,6 +60,8 @@ class LinkRoutesTest {
         assertThat(visitor.get("/index.php/s/" + folder).is(303).header("Location")).isEqualTo("/s/" + folder);
         files.write("download", "a file of that name");
         assertThat(visitor.read("/s/" + folder + "/download")).isEqualTo("a file of that name");
+        files.write("sub/download/e.txt", "e");
+        assertThat(visitor.read("/s/" + link("sub/") + "/download/")).contains("Entries", "e.txt");
     }
 
     @Test
