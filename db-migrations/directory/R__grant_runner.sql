@@ -23,6 +23,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.ldap_run TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.second_factor, directory.mail_status TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.mail_server TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON directory.device_wipe, directory.former_name TO "${runner}";
+GRANT SELECT, INSERT, UPDATE, DELETE ON directory.imported_account, directory.imported_secret TO "${runner}";
 GRANT SELECT, INSERT ON directory.audit TO "${runner}";
 GRANT EXECUTE ON FUNCTION directory.delete_old_audit_rows(), directory.rebuild_word_index(),
       directory.rebuild_name_index(), directory.drop_unfinished_indexes() TO "${runner}";
@@ -42,6 +43,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.space, directory.space_key, di
 GRANT SELECT, INSERT, DELETE ON directory.change, directory.deleted_key, directory.moved_entry TO "${runner}";
 GRANT UPDATE (position, files) ON directory.change TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON directory.file_read TO "${runner}";
+GRANT SELECT, INSERT, UPDATE ON directory.imported_entry TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.changed_entry, directory.total TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.place, directory.mount TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.former_mount_path, directory.listed_mount TO "${runner}";
@@ -79,6 +81,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON directory.notification TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.alert, directory.alert_file, directory.alert_reader TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON directory.alert_queue TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON directory.favourite, directory.thumbnail TO "${runner}";
+GRANT SELECT, INSERT, DELETE ON directory.imported_item TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.store, directory.storage_policy, directory.piece_set,
       directory.piece, directory.piece_deletion TO "${runner}";

@@ -87,7 +87,7 @@ record UsePictures(Page page, Stage stage) {
                     "NoncurrentVersionExpiration": {"NoncurrentDays": 7}}]}'""");
             return page.terminal(stage.terminal("aws s3api get-bucket-lifecycle-configuration --bucket logs"));
         });
-        pictures.put("administer-move-from-nextcloud", () -> move("marketing/archive",
+        pictures.put("administer-move-from-file-server", () -> move("marketing/archive",
                 "webdav url=$DRIVE/dav/ vendor=owncloud user=jonas pass=$DAV_PASSWORD --obscure",
                 "rclone sync \"old:Team folder\" drive:marketing/archive",
                 "rclone check --download \"old:Team folder\" drive:marketing/archive"));

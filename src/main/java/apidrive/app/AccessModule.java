@@ -73,6 +73,7 @@ import apidrive.directory.people.credential.CredentialLimits;
 import apidrive.directory.people.credential.Credentials;
 import apidrive.directory.people.credential.Devices;
 import apidrive.directory.people.credential.Grants;
+import apidrive.directory.people.credential.ImportedPasswords;
 import apidrive.directory.people.credential.Sessions;
 import apidrive.directory.people.factor.SecondFactors;
 import apidrive.directory.people.ldap.LdapSetup;
@@ -138,7 +139,8 @@ final class AccessModule implements AutoCloseable {
         // Pages ask whether the drive sends e-mail, also while the directory is down.
         this.mailer = new Mailer(() -> context.directory().connection().isUp() ? mailServers.current()
                 : mailServers.ofSettings(), new MailStatus(directory));
-        IdentitySource identities = IdentitySource.of(directory, jwts).or(new ApplicationTokens(grants));
+        IdentitySource identities = IdentitySource.of(directory, jwts, importedPasswords(directory))
+                .or(new ApplicationTokens(grants));
         this.authenticator = new Authenticator(identities, policies(), addresses, context.directory().connection(),
                 new NodeSessions(context.database()));
     }
@@ -161,6 +163,10 @@ final class AccessModule implements AutoCloseable {
 
     Devices devices(Database database) {
         return new Devices(database, masterKey.signer("device requests", clock));
+    }
+
+    ImportedPasswords importedPasswords(Database database) {
+        return new ImportedPasswords(database, masterKey);
     }
 
     Stores stores(Database database) {

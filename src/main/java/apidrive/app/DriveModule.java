@@ -25,6 +25,7 @@ import apidrive.api.files.ZipDownloads;
 import apidrive.api.s3.S3Protocol;
 import apidrive.api.s3.S3Storage;
 import apidrive.api.storage.WebhookResource;
+import apidrive.backup.intake.FileImportResource;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.status.NetworkCapacity;
 import apidrive.common.config.NodeConfig;
@@ -42,6 +43,7 @@ import apidrive.directory.features.access.AcceptedBuckets;
 import apidrive.directory.features.access.BucketAccess;
 import apidrive.directory.features.access.BucketGuests;
 import apidrive.directory.features.access.BucketNames;
+import apidrive.directory.features.imported.ImportedFiles;
 import apidrive.directory.features.lock.LockExpiryJob;
 import apidrive.directory.features.lock.Locks;
 import apidrive.directory.features.news.AlertJob;
@@ -247,6 +249,10 @@ final class DriveModule implements AutoCloseable {
 
     ReadLog reads() {
         return reads;
+    }
+
+    FileImportResource importResource() {
+        return new FileImportResource(new ImportedFiles(directory, context.directoryDatabase()), drives);
     }
 
     ReadResource readResource() {

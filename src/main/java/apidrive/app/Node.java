@@ -148,7 +148,7 @@ public final class Node implements AutoCloseable {
         this.drive = new DriveModule(context, storage, pieces, access, traffic, readiness::isReady);
         this.dumps = new DumpModule(context, storage);
         this.admin = new AdminModule(context, storage, stores.localPieces(), jobs, version);
-        this.backup = new BackupModule(context, storage, pieces, drive.drives());
+        this.backup = new BackupModule(context, storage, pieces, drive);
         this.health = new HealthModule(context, storage, admin, backup, jobs);
         this.metrics = new NodeMetrics(context.metrics(), readiness);
         this.resources = createResources(load, readiness);
@@ -321,6 +321,7 @@ public final class Node implements AutoCloseable {
         all.addAll(backup.resources(jobs));
         all.add(drive.webhookResource());
         all.add(drive.readResource());
+        all.add(drive.importResource());
         all.addAll(owners.resources(drive.directory()));
         all.addAll(objects.resources());
         all.addAll(stores.resources());

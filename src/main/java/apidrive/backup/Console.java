@@ -14,6 +14,13 @@ public record Console(PrintWriter out, PrintWriter err, boolean isQuiet) {
         out.flush();
     }
 
+    /** Says what the command is doing, unless it is quiet. */
+    public void note(String line) {
+        if (!isQuiet) {
+            warn(line);
+        }
+    }
+
     /** Prints a fault or warning, which may contain the name of a file. */
     public void warn(String line) {
         err.println(Table.printable(line));

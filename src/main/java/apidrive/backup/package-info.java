@@ -2,6 +2,7 @@
  * Makes, reads and drops restore points. {@code plan} does so by a schedule, {@code source} reads the drive for it,
  * and {@code storage} has the folders and buckets. {@code files} brings single files back, {@code restore} a whole
  * drive, and {@code recovery} only the directory. {@code keys} has the key files, without which none of that works.
+ * {@code nextcloud} imports a Nextcloud, through the routes of {@code intake}.
  *
  * <p>A folder or bucket has restore points and packs. A restore point is an encrypted dump of the directory, a list
  * of its files, and an index, which names the pack of each segment. Restore points share packs, so a backup copies

@@ -74,7 +74,7 @@ public final class ApiDriveCommand {
             new Group("Sharing and keys", "shares", "edit-share", "unshare", "access-key", "webhook", "encryption"),
             new Group("Servers", "demo", "migrate", "servers", "join-token", "join", "drain", "state", "keys", "sql"),
             new Group("Storage and repair", "storage", "member", "slots", "fsck", "sync-replicas"),
-            new Group("Recovery", "bring-back", "restore-backup", "export", "directory"),
+            new Group("Recovery and moving", "bring-back", "restore-backup", "export", "import", "directory"),
             new Group("Chunks and manifests", "put", "renew", "verify", "replicate"),
             new Group("This program", "help", "commands", "flags", "version", "generate-completion"));
     private static final List<Group> OPTIONS = List.of(

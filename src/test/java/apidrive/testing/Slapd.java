@@ -171,6 +171,11 @@ public final class Slapd implements AutoCloseable {
         change(ldif(dn, Stream.of("changetype: delete")));
     }
 
+    public String entryUuid(String dn) {
+        return run("", "ldapsearch -LLL -x -H " + url() + " -D cn=root," + ROOT + " -w root -s base -b " + dn
+                + " entryUUID").split("entryUUID: ")[1].strip();
+    }
+
     /** Applies LDIF (RFC 2849). A record without a changetype is added. */
     public void change(String ldif) {
         run(ldif, "ldapmodify -a -M -x -H " + url() + " -D cn=root," + ROOT + " -w root");

@@ -72,7 +72,8 @@ public record DavUrls(String base, Function<String, FilePath> toPath, Function<F
     }
 
     private Optional<String> text(String url) {
-        String path = ORIGIN_OR_QUERY.matcher(url).replaceAll("").replace("%40", "@");  // the base may have a name
+        String path = ORIGIN_OR_QUERY.matcher(url).replaceAll("")
+                .replace("%40", "@").replace("%27", "'");  // the base may have a name
         return !RequestPath.isIn(path, Set.of(base)) ? Optional.empty()
                 : Optional.of(FileUrl.decoded(path.substring(Math.min(path.length(), base.length() + 1))));
     }

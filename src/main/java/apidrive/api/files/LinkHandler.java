@@ -178,9 +178,9 @@ public final class LinkHandler extends FileRoutes {
             throw MALFORMED.because("this link has no password");
         }
         Document body = Format.readSmallJson(http.getInputStream().readNBytes(MAX_UNLOCK_BYTES));
-        requirePassword(link, body.text("Password"), http);
+        String cookie = requirePassword(link, body.text("Password"), http).cookie().orElseThrow();
         return Answer.of(204).with("Set-Cookie",
-                parts.authenticator().cookie(http, COOKIE, link.cookie().get(), PATH + "/" + link.secret()));
+                parts.authenticator().cookie(http, COOKIE, cookie, PATH + "/" + link.secret()));
     }
 
     private void requireUnlocked(Links.Open link, HttpServletRequest http) {
@@ -190,14 +190,12 @@ public final class LinkHandler extends FileRoutes {
         }
     }
 
-    private void requirePassword(Links.Open link, Optional<String> password, HttpServletRequest http) {
+    private Links.Open requirePassword(Links.Open link, Optional<String> password, HttpServletRequest http) {
         if (password.isEmpty()) {
             throw AuthHeaders.unauthenticated(http, "this link needs a password; with curl, add -u :PASSWORD");
         }
-        if (!links.isPassword(link, password.get(), parts.authenticator().client(http),
-                RequestScope.admission(http))) {
-            throw AuthHeaders.unauthenticated(http, "that is not the password of this link");
-        }
+        return links.unlock(link, password.get(), parts.authenticator().client(http), RequestScope.admission(http))
+                .orElseThrow(() -> AuthHeaders.unauthenticated(http, "that is not the password of this link"));
     }
 
     /** Describes the link, and the requested file or else the shared folder. */

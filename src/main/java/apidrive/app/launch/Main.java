@@ -78,7 +78,7 @@ public final class Main {
             case "serve" -> libraries.addAll(List.of(SERVER_LIBRARIES, ALL_LIBRARIES + "bcprov-"));
             case "admin-link", "join-token", "keys", "demo", "migrate", "sql" -> libraries.add(ALL_LIBRARIES);
             case "directory" -> libraries.addAll(List.of(ALL_LIBRARIES, SERVER_LIBRARIES + "jakarta.servlet-api-"));
-            case "backup", "restore-backup", "export" ->
+            case "backup", "restore-backup", "export", "import" ->
                     libraries.addAll(List.of(ALL_LIBRARIES, SERVER_LIBRARIES + "jakarta.servlet-api-"));
             default -> { }
         }

@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * Runs {@code cp} and {@code sync} in a second JVM if the first has no locale, as under cron. On Linux, such a JVM can
- * only name files in ASCII, and no supported option changes that (JEP 400). Like {@link Main}, uses only the JDK.
+ * Runs the commands that copy files in a second JVM if the first has no locale, as under cron. On Linux, such a JVM
+ * can only name files in ASCII, and no supported option changes that (JEP 400). Like {@link Main}, uses only the JDK.
  */
 final class MainRestart {
-    private static final Set<String> COMMANDS = Set.of("cp", "sync");
+    private static final Set<String> COMMANDS = Set.of("cp", "sync", "import");
     private static final String ASCII = "ANSI_X3.4-1968";
     private static final String LOCALE = "C.UTF-8";
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import apidrive.backup.nextcloud.ImportCommand;
 import apidrive.client.ApiDriveCommand;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
@@ -50,6 +51,7 @@ public final class Program {
             all.addSubcommand(DirectoryCommand.NAME, directory.spec());
             all.addSubcommand(KeysCommand.NAME, keys.spec());
             all.addSubcommand(new DemoCommand(war));
+            all.addSubcommand(new ImportCommand());
             Stream.of(new BackupCommand(), new RestoreBackupCommand(), new ExportCommand(), new MigrateCommand(),
                     new SqlCommand()).forEach(command -> all.addSubcommand(command.withSettings()));
         });

@@ -10,7 +10,7 @@ import apidrive.common.problem.Problem;
 public final class Refusal extends CommandFailure {
     private final Optional<Problem> problem;
 
-    Refusal(ServerUrl server, ServerResponse answer) {
+    public Refusal(ServerUrl server, ServerResponse answer) {
         super(ExitCode.FAILED, server + ": " + answer.describe());
         this.problem = answer.problem();
     }

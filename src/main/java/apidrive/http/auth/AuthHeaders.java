@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.base.secret.Secret;
 import apidrive.directory.base.secret.TokenText;
+import apidrive.directory.people.credential.ImportedPasswords;
 import apidrive.http.RequestPath;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
@@ -121,9 +122,18 @@ public final class AuthHeaders {
                 .or(() -> Optional.ofNullable(request.getHeader("Cookie")));
     }
 
-    /** Returns the token, or else the cookie of the session. */
+    /**
+     * Returns a Basic password that looks like an app password of Nextcloud; empty if another site makes a browser
+     * write with it. It is no {@link #token}, because an unknown one may belong to a proxy or a link.
+     */
+    static Optional<String> importedPassword(HttpServletRequest request) {
+        return basicPassword(request).filter(ImportedPasswords.TEXT.asMatchPredicate())
+                .filter(_ -> isSafe(request) || !isCrossOrigin(request));
+    }
+
+    /** Returns the token, or else the cookie of the session, or else an imported app password. */
     static Optional<String> credential(HttpServletRequest request) {
-        return token(request).or(() -> session(request));
+        return token(request).or(() -> session(request)).or(() -> importedPassword(request));
     }
 
     /** Returns the cookie of the session, if the request only reads or has the session's CSRF token. */

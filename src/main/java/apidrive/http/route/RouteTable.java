@@ -67,6 +67,8 @@ public final class RouteTable {
         /api/admin/{second-factor/*,mail/*}         jax-rs    admin    admin     none    no-store directory
         /api/admin/{strangers/*,alerts/*}           jax-rs    admin    admin     none    no-store directory
         /api/admin/backup/*                         jax-rs    admin    admin     none    no-store directory backup
+        /api/admin/import/files/*                   jax-rs    admin    light     none    no-store directory
+        /api/admin/import/*                         jax-rs    admin    admin     none    no-store directory
         /api/admin/backup-plan/*                    jax-rs    admin    admin     none    no-store directory
         /api/admin/restore-points/*                 jax-rs    admin    admin     none    no-store directory
         /api/admin/network/release                  jax-rs    admin    admin     none    no-store directory

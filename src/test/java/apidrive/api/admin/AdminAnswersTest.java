@@ -138,6 +138,7 @@ class AdminAnswersTest {
         done(done, admin.delete("blocks/" + chunk));
         String root = putFile("described.txt", "an object that is described");
         backUp(done);
+        importOnePerson(done);
         done(done, admin.get("objects/" + root));
         done(done, admin.get("objects/" + root + "/copies"));
         done(done, admin.delete("objects/" + root));
@@ -276,6 +277,26 @@ class AdminAnswersTest {
         done(done, admin.get("restore-points/1/files?path=public/"));
         done(done, admin.json("POST", "restore-points/1/restores", "Path", "sos/", "Into", "public/"));
         done(done, admin.get("restore-points/restores"));
+    }
+
+    /** Uses another node, so that this one stays without accounts. */
+    private static void importOnePerson(Set<String> done) {
+        try (TestNode target = TestNode.start()) {
+            TestClient operator = adminSession(target).under("/api/admin/import/");
+            done(done, operator.json("PUT", "people/oc1/account", "Id", "ada", "Name", "ada", "DisplayName", "Ada"));
+            done(done, operator.json("PUT", "people/oc1/quota", "Id", "ada", "Quota", 1_000));
+            done(done, operator.json("PUT", "people/oc1/devices", "Id", "ada", "Secret", "old", "Devices",
+                    List.of(new Document().with("Name", "Laptop").with("Hash", "0f".repeat(64)))));
+            done(done, operator.get("people/oc1"));
+            done(done, operator.json("POST", "files/oc1/ada/2/place", "Path", "a/", "Place", "1/a"));
+            done(done, operator.put("files/oc1/ada/3?path=a/b&place=2/b&state=1&modified=1", "bytes"));
+            done(done, operator.get("files/oc1/ada"));
+            done(done, operator.json("POST", "files/oc1/ada/3/trash", "Path", "a/b", "Place", ""));
+            done(done, operator.json("POST", "sharing", "Instance", "oc1", "Items",
+                    List.of(new Document().with("Key", "team 4").with("Version", "").with("Name", "Company"))));
+            done(done, operator.get("sharing?instance=oc1"));
+            done(done, operator.get("sharing/mounts?account=ada"));
+        }
     }
 
     private static Reply done(Set<String> operations, Reply answer) {

@@ -27,6 +27,7 @@ import apidrive.common.config.NodeConfig;
 import apidrive.common.config.SecretFile;
 import apidrive.common.config.Settings;
 import apidrive.common.job.Background;
+import apidrive.common.wire.Document;
 import apidrive.directory.base.secret.MasterKey;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFactor;
@@ -41,6 +42,7 @@ class KeyReplacementIT {
              UNION ALL SELECT secret FROM directory.second_factor
              UNION ALL SELECT secret_key FROM directory.backup_plan
              UNION ALL SELECT password FROM directory.mail_server
+             UNION ALL SELECT secret FROM directory.imported_secret
              UNION ALL SELECT encrypted_secret FROM directory.credential WHERE encrypted_secret IS NOT NULL""";
 
     @TempDir
@@ -58,6 +60,9 @@ class KeyReplacementIT {
             ada.ok("POST", "/api/drive/shares", "Space", "ada", "Path", "shared");
             ada.ok("POST", "/api/drive/account/credentials", "Name", "backup", "Kind", "access-key");
             admin.ok("PUT", "backup-plan", "Maker", "dba");
+            admin.ok("PUT", "import/people/oc1/account", "Id", "bob", "Name", "bob", "DisplayName", "Bob");
+            admin.ok("PUT", "import/people/oc1/devices", "Id", "bob", "Secret", "secret", "Devices",
+                    List.of(new Document().with("Name", "laptop").with("Hash", "0".repeat(128))));
             TestFactor.setUp(a, ada);
             admin.post("master-key/saved").is(204);
             assertThat(admin.get("master-key").text()).contains("\"IsSaved\":true");
@@ -80,7 +85,7 @@ class KeyReplacementIT {
 
             MasterKey master = NodeKeys.read(config("a", a)).master().orElseThrow();
             assertThat(master.ring().all()).hasSize(1);
-            assertThat(a.directory().texts(SECRETS)).hasSize(6).allMatch(secret -> master.decrypt(secret).isPresent());
+            assertThat(a.directory().texts(SECRETS)).hasSize(7).allMatch(secret -> master.decrypt(secret).isPresent());
             assertThat(admin.get("master-key").text()).contains("\"IsSaved\":false");
             assertThatThrownBy(new KeyReplacement(config("c", a), List.of())::status).as("the old network key")
                     .hasMessageContaining("No server with these keys");

@@ -78,6 +78,6 @@ public record TreeRequest(SyncCall call, PersonalTree tree, DavUrls urls, String
     }
 
     private static String url(SyncCall call, String route, String user) {
-        return call.root() + route + "/" + FileUrl.encoded(user).replace("%40", "@");
+        return call.root() + route + "/" + FileUrl.encoded(user).replace("%40", "@").replace("%27", "'");
     }
 }

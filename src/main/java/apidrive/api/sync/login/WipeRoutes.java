@@ -3,8 +3,8 @@ package apidrive.api.sync.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
@@ -12,6 +12,7 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.secret.TokenText;
 import apidrive.directory.people.credential.Clients;
+import apidrive.directory.people.credential.ImportedPasswords;
 import apidrive.http.Answer;
 import apidrive.http.Bodies;
 
@@ -19,7 +20,7 @@ import apidrive.http.Bodies;
  * The remote wipe (Nextcloud's developer manual, "Remote wipe"). An app that gets 401 asks whether it must erase its
  * files, and reports when it has. It takes 404 as "do not erase".
  */
-public record WipeRoutes(Clients clients) implements SyncRoutes {
+public record WipeRoutes(Clients clients, ImportedPasswords imported) implements SyncRoutes {
     private static final int MAX_BODY = 4_096;  // bytes; a body has only the app password
 
     @Override
@@ -28,19 +29,20 @@ public record WipeRoutes(Clients clients) implements SyncRoutes {
     }
 
     private Answer check(SyncCall call) throws IOException {
-        return password(call).filter(clients::needsWipe).isPresent()
+        return hashes(call).stream().anyMatch(clients::needsWipe)
                 ? Answer.of(new Document().with("wipe", true), Format.JSON_TYPE) : Answer.of(404);
     }
 
     private Answer finish(SyncCall call) throws IOException {
         String address = call.authenticator().client(call.http());
-        return password(call).filter(password -> clients.finishWipe(password, address)).isPresent()
+        return hashes(call).stream().anyMatch(hash -> clients.finishWipe(hash, address))
                 ? Answer.of(new Document(), Format.JSON_TYPE) : Answer.of(404);
     }
 
     /** The apps send a form or JSON, and that of iOS labels its form as JSON. So this ignores the format. */
-    private static Optional<TokenText> password(SyncCall call) throws IOException {
+    private List<String> hashes(SyncCall call) throws IOException {
         call.requireMethod("POST");
-        return TokenText.findIn(new String(Bodies.read(call.http().getInputStream(), -1, MAX_BODY), UTF_8));
+        String body = new String(Bodies.read(call.http().getInputStream(), -1, MAX_BODY), UTF_8);
+        return TokenText.findIn(body).map(token -> List.of(token.hash())).orElseGet(() -> imported.hashesIn(body));
     }
 }

@@ -41,6 +41,9 @@ public record Caller(String name, String client, boolean isAdministrator, Option
     /** The job that applies the lifecycle rules of buckets. No account can have its name. */
     public static final Caller LIFECYCLE =
             new Caller("lifecycle rule", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of());
+    /** Writes the files of an import, which raise no alert and which no person's undo takes back. */
+    public static final Caller IMPORT =
+            new Caller("Nextcloud import", "127.0.0.1/32", true, Optional.empty(), Optional.empty(), List.of());
 
     private static final String ACCOUNT_AND_GROUPS =
             "SELECT unnest(subjects) FROM directory.account_subjects(?, ?::uuid, ?::uuid, ?)";

@@ -11,7 +11,8 @@ public final class StoredSecrets {
     private static final List<Column> COLUMNS = List.of(new Column("credential", "encrypted_secret"),
             new Column("share", "secret"), new Column("store", "secrets"), new Column("identity", "encrypted_key"),
             new Column("webhook", "secret"), new Column("provider", "secret"), new Column("second_factor", "secret"),
-            new Column("backup_plan", "secret_key"), new Column("mail_server", "password"));
+            new Column("backup_plan", "secret_key"), new Column("mail_server", "password"),
+            new Column("imported_secret", "secret"));
     private static final String FIND =
             "SELECT ctid::text, %2$s FROM directory.%1$s WHERE NOT starts_with(%2$s, ?) LIMIT ?";
     private static final String REPLACE = "UPDATE directory.%1$s SET %2$s = ? WHERE ctid = ?::tid AND %2$s = ?";

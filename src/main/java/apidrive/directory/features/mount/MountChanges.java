@@ -31,6 +31,11 @@ public record MountChanges(Database database, Caller caller) {
     private static final String PLACE = """
             UPDATE directory.mount SET parent = NULLIF(?::bigint, ?), name = ?, is_declined = false
              WHERE space = ? AND target = ?""";
+    private static final String PUT = """
+            INSERT INTO directory.mount (space, target, parent, name, is_declined, is_separate)
+            VALUES (?, ?, NULLIF(?::bigint, ?), ?, ?, true) ON CONFLICT (space, target) DO UPDATE
+               SET parent = excluded.parent, name = excluded.name, is_declined = excluded.is_declined,
+                   is_separate = true""";
     private static final String DECLINE =
             "UPDATE directory.mount SET is_declined = true WHERE space = ? AND target = ?";
     private static final String DELETE = "DELETE FROM directory.mount WHERE space = ? AND target = ?";
@@ -79,6 +84,26 @@ public record MountChanges(Database database, Caller caller) {
         }
         database.run(connection -> Sql.run(connection, mount.target().isPresent() ? DECLINE : DELETE,
                 MountSpace.lock(connection, mount.folder().space()).number(), id));
+    }
+
+    /**
+     * Creates or moves a mount in the space of {@code folder}, in the caller's transaction. Checks no rights, so the
+     * mount can be there before the access. It is shown even if another mount contains its target. Throws FILE_EXISTS
+     * and MALFORMED.
+     */
+    public static void put(Connection connection, long id, Found folder, String name, boolean isDeclined)
+            throws SQLException {
+        requireName(name);
+        MountSpace space = MountSpace.lock(connection, folder.path().space());
+        if (!isDeclined && isTaken(connection, folder, name, id)) {
+            throw Change.exists(folder.path().child(name));
+        }
+        Sql.run(connection, PUT, space.number(), id, folder.last(), space.top(), name, isDeclined);
+    }
+
+    /** Deletes a mount and so frees its name, in the caller's transaction. Checks no rights. */
+    public static void delete(Connection connection, String space, long id) throws SQLException {
+        Sql.run(connection, DELETE, MountSpace.lock(connection, space).number(), id);
     }
 
     /** A restricted folder has two mounts if the person was once in it without being in the group around it. */

@@ -129,6 +129,7 @@ public final class MoveWithHistory {
                     , 'parent', (SELECT entry FROM directory.moved_entry
                                   WHERE old = found.parent AND space = target)"""),
             COPY.formatted("dead_properties", "entry", "true", ""),
+            COPY.formatted("imported_entry", "entry", "true", ""),
             MovedTree.WITH_MOVED + """
                     INSERT INTO directory.tag (space, tag)
                     SELECT DISTINCT target, tag FROM moved, LATERAL (

@@ -37,6 +37,7 @@ public final class Links {
             UPDATE directory.share SET sent = sent + ?::numeric
              WHERE id = ? AND %s AND round(?::numeric, 15) <= %s""".formatted(HAS_DOWNLOADS, UNSENT);
     private static final String RELEASE = "UPDATE directory.share SET sent = sent - ?::numeric WHERE id = ?";
+    private static final String REHASH = "UPDATE directory.share SET password = ? WHERE id = ? AND password = ?";
     private static final String COUNT =
             "UPDATE directory.share SET downloads = downloads + 1 WHERE id = ? AND " + HAS_DOWNLOADS;
     /** A request waits with its place for downloads, and the link's owner can keep the row locked for minutes. */
@@ -84,10 +85,14 @@ public final class Links {
                 .map(share -> new Open(share, share.link().orElseThrow(), secret)).orElseThrow(Links::ended);
     }
 
-    /** Whether this is the password of the link. Waits and throws like {@link PasswordThrottle#attempt}. */
-    public boolean isPassword(Open open, String password, String client, Admission request) {
+    /**
+     * Returns the link if this is its password; an imported hash is then replaced by our own. Waits and throws like
+     * {@link PasswordThrottle#attempt}.
+     */
+    public Optional<Open> unlock(Open open, String password, String client, Admission request) {
         return throttle.attempt("link " + open.share().id(), password, client, request,
-                () -> open.link().passwordHash().filter(hash -> Argon2Hash.matches(hash, password))).isPresent();
+                () -> open.link().passwordHash().filter(hash -> Argon2Hash.matches(hash, password))
+                        .map(hash -> Argon2Hash.isCurrent(hash) ? open : rehash(open, hash, Argon2Hash.of(password))));
     }
 
     /** Returns how many whole files can still be downloaded; empty if the link has no limit. */
@@ -118,6 +123,13 @@ public final class Links {
         if ((open.isLimited() ? database.update(COUNT, id) : updateSoon(COUNT, id)) == 0) {
             throw ended();
         }
+    }
+
+    /** Returns the link with the cookie that fits the new hash, unless another hash has replaced the old one. */
+    private Open rehash(Open open, String old, String hash) {
+        updateSoon(REHASH, hash, open.share().id(), old);
+        return Optional.of(open(open.secret())).filter(now -> now.link().passwordHash().equals(Optional.of(hash)))
+                .orElse(open);
     }
 
     /** Throws {@link apidrive.common.sql.SqlFailure} if the link stays locked. */

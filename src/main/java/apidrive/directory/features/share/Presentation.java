@@ -17,8 +17,8 @@ import apidrive.common.xml.XmlElement;
 public record Presentation(String note, String label, boolean hidesDownload) {
     public static final Presentation NONE = new Presentation("", "", false);
 
-    private static final int MAX_NOTE = 1_000;
-    private static final int MAX_LABEL = 255;  // as in the sync apps
+    public static final int MAX_NOTE = 1_000;
+    public static final int MAX_LABEL = 255;  // as in the sync apps
 
     /** The fields that a client has sent; an empty one stays as it is. */
     public record Edit(Optional<String> note, Optional<String> label, Optional<Boolean> hidesDownload) {

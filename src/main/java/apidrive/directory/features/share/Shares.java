@@ -214,16 +214,21 @@ public final class Shares {
             if (share.isEmpty() || !mayShare(connection, owner(connection, share.get().path()), caller)) {
                 throw NOT_FOUND.because("you have no share " + id);
             }
-            for (int space : Sql.rows(connection, DELETE_ONE, row -> row.getInt(1), id)) {
-                FilePath path = share.get().path();
-                EntryPath shared = new EntryPath(space, path, PathLookup.find(connection, path, caller).entries());
-                ChangeTable.add(connection, caller, directory.now(),
-                        Event.of(Action.UNSHARE, shared).withDetail(recipientAndRights(share.get())));
-            }
+            delete(connection, share.get(), caller, directory.now());
             return Sql.exists(connection, BY_ID, id);
         });
         if (hasMoved) {
             delete(id, caller);  // another transaction moved it to another space meanwhile
+        }
+    }
+
+    /** Deletes a share and logs that, in the caller's transaction. Checks no rights. */
+    public static void delete(Connection connection, Share share, Caller caller, Instant now) throws SQLException {
+        for (int space : Sql.rows(connection, DELETE_ONE, row -> row.getInt(1), share.id())) {
+            FilePath path = share.path();
+            EntryPath shared = new EntryPath(space, path, PathLookup.find(connection, path, caller).entries());
+            ChangeTable.add(connection, caller, now,
+                    Event.of(Action.UNSHARE, shared).withDetail(recipientAndRights(share)));
         }
     }
 

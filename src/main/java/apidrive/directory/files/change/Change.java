@@ -29,6 +29,7 @@ import apidrive.directory.files.quota.Ledger;
 import apidrive.directory.files.rows.ContentRows;
 import apidrive.directory.files.rows.EntryRows;
 import apidrive.directory.files.rows.FileRows;
+import apidrive.directory.files.rows.ImportedRows;
 import apidrive.directory.files.rows.Lock;
 import apidrive.directory.files.rows.LockRows;
 import apidrive.directory.files.rows.TrashRows;
@@ -213,6 +214,11 @@ public final class Change {
     /** Deletes a version of a locked file for good that is history, and so neither current nor in the quota. */
     public void deleteHistory(int space, long file, int version) throws SQLException {
         write(new PendingRows(space).deleteVersion(file, version));
+    }
+
+    /** Records where an imported file or folder comes from. */
+    public void recordImport(int space, ImportedRows.Row row) throws SQLException {
+        write(new PendingRows(space).recordImport(row));
     }
 
     /** Adds a row to the log of changes. */

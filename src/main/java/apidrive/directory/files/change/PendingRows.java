@@ -11,6 +11,7 @@ import apidrive.directory.files.log.ChangeTable;
 import apidrive.directory.files.rows.ContentRows;
 import apidrive.directory.files.rows.EntryRows;
 import apidrive.directory.files.rows.FileRows;
+import apidrive.directory.files.rows.ImportedRows;
 import apidrive.directory.files.rows.TrashRows;
 import apidrive.directory.files.rows.VersionRows;
 
@@ -29,6 +30,7 @@ final class PendingRows {
     private final List<VersionRows.Numbered> deletedVersions = new ArrayList<>();
     private final List<Long> deletedFiles = new ArrayList<>();
     private final List<TrashRows.NewItem> trashed = new ArrayList<>();
+    private final List<ImportedRows.Row> imported = new ArrayList<>();
     private final List<ChangeTable.Row> log = new ArrayList<>();
     private final List<UnusedFolders.Left> leftFolders = new ArrayList<>();
 
@@ -79,6 +81,11 @@ final class PendingRows {
         return this;
     }
 
+    PendingRows recordImport(ImportedRows.Row row) {
+        imported.add(row);
+        return this;
+    }
+
     PendingRows log(List<ChangeTable.Row> rows) {
         log.addAll(rows);
         return this;
@@ -100,6 +107,7 @@ final class PendingRows {
         deletedVersions.addAll(other.deletedVersions);
         deletedFiles.addAll(other.deletedFiles);
         trashed.addAll(other.trashed);
+        imported.addAll(other.imported);
         log.addAll(other.log);
         leftFolders.addAll(other.leftFolders);
         return this;
@@ -116,6 +124,7 @@ final class PendingRows {
         VersionRows.insert(connection, space, versions, now);
         EntryRows.setVersions(connection, space, replacements, now);
         VersionRows.rewrite(connection, space, rewrites, now);
+        ImportedRows.write(connection, space, imported);
         List<UUID> unused = new ArrayList<>(unusedContents);
         unused.addAll(VersionRows.delete(connection, space, deletedVersions));
         unused.addAll(VersionRows.deleteAll(connection, space, deletedFiles));

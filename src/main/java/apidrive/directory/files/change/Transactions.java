@@ -192,9 +192,9 @@ public final class Transactions {
                 locked.get(0).encryption(), locked);
     }
 
-    /** No limit refuses a removal. Nor a rewind, because every mistake can be undone. */
+    /** No limit refuses a removal. Nor a rewind, because every mistake can be undone, nor an import. */
     private void charge(Change change, FilePath path, Action action) throws SQLException {
-        if (action.isRemoval() || action == Action.REWIND) {
+        if (action.isRemoval() || action == Action.REWIND || change.caller().equals(Caller.IMPORT)) {
             Ledger.add(change.connection(), path.space(), change.addedBytes());
         } else {
             Ledger.charge(change.connection(), path.space(), List.of(change.addedBytes()));

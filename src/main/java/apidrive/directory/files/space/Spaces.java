@@ -168,13 +168,16 @@ public final class Spaces {
 
     /** Sets the quota in bytes, or removes it. A space above its quota keeps its files. Throws NOT_FOUND. */
     public void setQuota(String name, Optional<Long> quota, Audit.Actor actor) {
-        database.run(connection -> {
-            if (Sql.run(connection, SET_QUOTA, quota.orElse(null), name) == 0) {
-                throw unknown(name);
-            }
-            Audit.recordSuccess(connection, actor, "set-quota",
-                    name + " " + quota.map(Object::toString).orElse("none"));
-        });
+        database.run(connection -> setQuota(connection, name, quota, actor));
+    }
+
+    /** Sets or removes the quota in the caller's transaction. Throws NOT_FOUND. */
+    public static void setQuota(Connection connection, String name, Optional<Long> quota, Audit.Actor actor)
+            throws SQLException {
+        if (Sql.run(connection, SET_QUOTA, quota.orElse(null), name) == 0) {
+            throw unknown(name);
+        }
+        Audit.recordSuccess(connection, actor, "set-quota", name + " " + quota.map(Object::toString).orElse("none"));
     }
 
     /** Returns how a space stores new files. Throws NOT_FOUND. */

@@ -21,6 +21,7 @@ import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
+import apidrive.common.text.LowerCase;
 import apidrive.directory.base.identity.Account;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.identity.RecentSignIn;
@@ -53,6 +54,8 @@ public final class Accounts {
     private static final String BY_ID = SELECT + "WHERE account = ?";
     private static final String BY_EMAIL = SELECT + "WHERE email = ?";
     private static final String BY_RESET_EMAIL = BY_EMAIL + " AND email IS DISTINCT FROM provider_email";
+    private static final String BY_IMPORTED_NAME =
+            SELECT + "WHERE account IN (SELECT account FROM directory.imported_account WHERE login = ?)";
     private static final String IS_OTHER_NAME = "SELECT FROM directory.account WHERE name = ? AND account <> ?";
     private static final String COUNT = "SELECT count(*) FROM directory.account";
     private static final String LOCK = BY_NAME + " FOR NO KEY UPDATE";
@@ -114,6 +117,13 @@ public final class Accounts {
     /** Returns the account with this address, ignoring case. */
     public Optional<Account> findByEmail(String email) {
         return Account.parseEmail(email).flatMap(valid -> first(BY_EMAIL, valid));
+    }
+
+    /** Returns the account of the only person who had this name in an imported Nextcloud, ignoring case. */
+    public Optional<Account> findByImportedName(String name) {
+        List<Account> found = name.indexOf('\0') >= 0 ? List.of()  // PostgreSQL refuses that character
+                : database.rows(BY_IMPORTED_NAME, Accounts::account, LowerCase.of(name.strip()));
+        return found.stream().findFirst().filter(_ -> found.size() == 1);
     }
 
     /** Returns the account whose reset links go to this address. None go to one that an identity provider has set. */
@@ -239,6 +249,13 @@ public final class Accounts {
                 .applyTo(connection, lock(connection, name), actor);
     }
 
+    /** Changes a display name in the caller's transaction. Throws MALFORMED. */
+    public static void setDisplayName(Connection connection, String name, String displayName, Audit.Actor actor)
+            throws SQLException {
+        new AccountUpdate(Optional.of(displayName), Optional.empty(), Optional.empty())
+                .applyTo(connection, lock(connection, name), actor);
+    }
+
     /** Disables or enables an account in the caller's transaction, like {@link #update}. */
     public static void setDisabled(Connection connection, String name, boolean isDisabled, Audit.Actor actor)
             throws SQLException {
@@ -254,7 +271,8 @@ public final class Accounts {
         database.run(connection -> setEmail(connection, name, email, actor));
     }
 
-    private static void setEmail(Connection connection, String name, Optional<String> email, Audit.Actor actor)
+    /** Sets or removes the e-mail address in the caller's transaction. */
+    public static void setEmail(Connection connection, String name, Optional<String> email, Audit.Actor actor)
             throws SQLException {
         Account account = lock(connection, name);
         if (email.isPresent() && email.map(Account::requireEmail).equals(account.email())) {

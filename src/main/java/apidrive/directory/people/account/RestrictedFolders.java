@@ -115,7 +115,8 @@ public final class RestrictedFolders {
         return seen;
     }
 
-    private static String restrict(Change change, FilePath path, List<String> members) throws SQLException {
+    /** Restricts a folder as a part of a change with the action MOVE. */
+    public static String restrict(Change change, FilePath path, List<String> members) throws SQLException {
         Connection connection = change.connection();
         Audit.Actor actor = change.caller().actor();
         Account outer = requireManager(connection, path, change.caller());

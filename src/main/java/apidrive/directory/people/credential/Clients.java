@@ -13,7 +13,6 @@ import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.base.identity.Account;
 import apidrive.directory.base.identity.Audit;
-import apidrive.directory.base.secret.TokenText;
 import apidrive.directory.people.account.Accounts;
 
 /** The devices, keys and sessions that use an account, and the remote wipe of devices. Thread-safe. */
@@ -92,15 +91,15 @@ public record Clients(Database database) {
         });
     }
 
-    /** Whether the device that had this app password must erase its files. */
-    public boolean needsWipe(TokenText password) {
-        return database.first(FIND_WIPE, _ -> true, password.hash()).isPresent();
+    /** Whether the device that had an app password with this hash must erase its files. */
+    public boolean needsWipe(String hash) {
+        return database.first(FIND_WIPE, _ -> true, hash).isPresent();
     }
 
     /** Records that the device at this address has erased its files; returns false if it was not asked to. */
-    public boolean finishWipe(TokenText password, String address) {
+    public boolean finishWipe(String hash, String address) {
         return database.inTransaction(connection -> {
-            Optional<String> device = Sql.first(connection, FINISH_WIPE, row -> row.getString(1), password.hash());
+            Optional<String> device = Sql.first(connection, FINISH_WIPE, row -> row.getString(1), hash);
             if (device.isPresent()) {
                 Audit.add(connection, new Audit.Actor("sync app", address), "erase-device", device.get(), Audit.DONE);
             }

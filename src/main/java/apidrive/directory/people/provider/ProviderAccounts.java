@@ -65,6 +65,7 @@ public final class ProviderAccounts {
         if (database.first(IS_CLAIMED, _ -> true).isEmpty()) {
             throw FORBIDDEN.because("this drive has no account yet; create the first one with the admin link");
         }
+        ImportedLinks.learnSubject(database, provider.kind(), person);
         if (!provider.groups().admits(person.groups())) {
             update(provider, person);
             throw FORBIDDEN.because("only members of the group '" + provider.groups().required().orElseThrow().name()

@@ -25,6 +25,7 @@ record PasswordCheck(Database database, PasswordThrottle throttle, PasswordSourc
 
     private static final String SELECT =
             "SELECT id, hash FROM directory.credential WHERE account = ? AND kind = 'password'";
+    private static final String REHASH = "UPDATE directory.credential SET hash = ? WHERE id = ?";
 
     /** An account whose password was right. It has no credential if the source has verified the password. */
     record Verified(Account account, Optional<UUID> credential) {
@@ -44,7 +45,8 @@ record PasswordCheck(Database database, PasswordThrottle throttle, PasswordSourc
     Optional<Verified> verify(String typedName, String password, String client, Predicate<Account> hasSignedIn,
             Admission request) {
         Accounts accounts = new Accounts(database);
-        Optional<Account> account = accounts.findByName(typedName).or(() -> accounts.findByEmail(typedName));
+        Optional<Account> account = accounts.findByName(typedName).or(() -> accounts.findByEmail(typedName))
+                .or(() -> accounts.findByImportedName(typedName));
         String typed = LowerCase.of(typedName.strip());
         String prefix = prefix(account.filter(hasSignedIn).isPresent());
         // A right password cancels the wrong ones of its target, so two people must never share one.
@@ -88,8 +90,20 @@ record PasswordCheck(Database database, PasswordThrottle throttle, PasswordSourc
 
     private Optional<Verified> verifyStored(Account account, String password) {
         return database.first(SELECT, row -> new Stored(row.getObject(1, UUID.class), row.getString(2)), account.id())
-                .filter(stored -> Argon2Hash.matches(stored.hash(), normalize(password)))
+                .filter(stored -> matches(stored, password))
                 .map(stored -> new Verified(account, Optional.of(stored.id())));
+    }
+
+    /** An imported hash is that of the password as it was typed. Our own replaces it at the first match. */
+    private boolean matches(Stored stored, String password) {
+        if (Argon2Hash.isCurrent(stored.hash())) {
+            return Argon2Hash.matches(stored.hash(), normalize(password));
+        }
+        boolean isRight = Argon2Hash.matches(stored.hash(), password);
+        if (isRight) {
+            database.update(REHASH, hash(password), stored.id());
+        }
+        return isRight;
     }
 
     private Optional<Verified> verifyAtSource(Optional<String> typed, Optional<Account> account, String password,

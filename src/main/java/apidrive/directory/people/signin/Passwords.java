@@ -20,6 +20,8 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.base.identity.Account;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.origin.OriginKind;
+import apidrive.directory.base.origin.Origins;
 import apidrive.directory.base.secret.CommonPasswords;
 import apidrive.directory.base.secret.PasswordThrottle;
 import apidrive.directory.people.account.Accounts;
@@ -175,6 +177,19 @@ public final class Passwords {
         Sessions.signOutCreatedBy(connection, account);
         Sql.run(connection, DETACH_SESSION, keptSession.orElse(null));
         Sql.run(connection, DELETE, account);
+    }
+
+    /**
+     * Replaces a password by an imported hash, or removes it; the transaction must hold the account's row. Its
+     * sessions and password links end. Returns the id of the new credential.
+     */
+    public static Optional<UUID> importHash(Connection connection, Account account, Optional<String> hash,
+            Audit.Actor actor) throws SQLException {
+        delete(connection, account.id(), Optional.empty());
+        Origins.record(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), actor);
+        Audit.recordSuccess(connection, actor, hash.isPresent() ? "import-password" : "remove-password",
+                account.name());
+        return hash.isPresent() ? Optional.of(insert(connection, account, hash.get())) : Optional.empty();
     }
 
     /** The invitations and reset links, which {@link #useLink} accepts. */

@@ -158,6 +158,11 @@ public final class Annotations {
         });
     }
 
+    /** Whether a tag can have this name. */
+    public static boolean isTag(String name) {
+        return TAG.matcher(name).matches();
+    }
+
     /** Checks that the caller may change everything in a space; returns its top folder. */
     private static EntryPath requireChange(Change change, String space, Caller caller) throws SQLException {
         PathLookup.Found top = PathLookup.require(change.connection(), FilePath.parse(space, ""), caller);
@@ -177,7 +182,7 @@ public final class Annotations {
     }
 
     private static void requireName(String tag) {
-        if (!TAG.matcher(tag).matches()) {
+        if (!isTag(tag)) {
             throw MALFORMED.because("a tag has 1 to 32 characters, no slash or control character, and is not . or ..");
         }
     }
