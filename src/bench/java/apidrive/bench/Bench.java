@@ -83,6 +83,7 @@ public final class Bench implements Callable<Integer> {
                 List.of(new ProtocolRates(testbed, plan)),
                 List.of(new ManyKeys(testbed), new LargeRewind(testbed), new SyncApps(testbed)),
                 List.of(new Searches(testbed)),
+                List.of(new LargeImport(testbed)),
                 List.of(new LargeLock(testbed)),
                 List.of(new ProtocolMemory(testbed, plan)),
                 List.of(new IdleConnections(testbed, plan)),
