@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.api.admin.QueryParameters;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -40,7 +41,7 @@ import jakarta.ws.rs.core.Context;
 @Path("/api/admin/import/files/{instance}/{space}")
 @Produces(Format.JSON_TYPE)
 public final class FileImportResource {
-    private static final int PAGE = 2_000;  // entries; 0.5 MB with ordinary names
+    private static final PageLimit PAGE = PageLimit.ofAnswer(2_000);
 
     private final ImportedFiles files;
     private final Drives drives;

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.common.sql.Database;
+import apidrive.common.sql.PageBuilder;
+import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.Digest;
 import apidrive.directory.base.path.FilePath;
@@ -82,12 +84,14 @@ public final class ImportedFiles {
         this.database = database;
     }
 
-    /** Returns at most {@code limit} entries that follow the one with this parent and key, in that order. */
-    public Page list(String space, String instance, long afterParent, String afterKey, int limit) {
+    /** Returns the entries that follow the one with this parent and key, in that order, as far as they fit. */
+    public Page list(String space, String instance, long afterParent, String afterKey, PageLimit limit) {
         return database.inTransactionByIndex(connection -> {
             Found top = PathLookup.require(connection, FilePath.parse(space, ""), Caller.IMPORT);
-            return new Page(top.last(), Sql.rows(connection, PAGE, ImportedFiles::listed, instance, top.space(),
-                    afterParent, afterKey, limit));
+            PageBuilder<Listed> page = new PageBuilder<>(limit, entry -> PageLimit.bytes(entry.key())
+                    + entry.origin().map(origin -> PageLimit.bytes(origin.place() + origin.state())).orElse(0));
+            return new Page(top.last(), page.read(connection, PAGE, ImportedFiles::listed, instance, top.space(),
+                    afterParent, afterKey, page.wanted()).items());
         });
     }
 
