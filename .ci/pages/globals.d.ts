@@ -1,6 +1,17 @@
 // What the pages use and TypeScript does not know: parts of the libraries that the server adds below /lib/, and
 // browser functions that are missing from its types for a window.
 
+/** Written for each request by apidrive.api.pages.Site. */
+declare module '*/lib/site.js' {
+  const site: {
+    Language: string;
+    Languages: string[];
+    Translations: Record<string, string>;
+    Brand: { Name: string };
+  };
+  export default site;
+}
+
 declare module '*/lib/marked.js' {
   export function lexer(markdown: string): { type: string }[];
 }

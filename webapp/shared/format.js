@@ -1,11 +1,17 @@
-// Formats sizes, times and dates. Every page uses these, and the server writes the same in common.text.Formats.
-// Names of months and days are spelled out, because browsers disagree about their short forms.
+// Formats sizes, times, dates and lists in the language of the page. The examples are in British English.
 
-const UNITS = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
+import { locale, t } from './language.js';
+
+const UNITS = [
+  (size) => t('{size} B', { size }),
+  (size) => t('{size} kB', { size }),
+  (size) => t('{size} MB', { size }),
+  (size) => t('{size} GB', { size }),
+  (size) => t('{size} TB', { size }),
+  (size) => t('{size} PB', { size }),
+];
 const NEXT_UNIT = 999.5; // would be rounded to 1000
 const MINUTE = 60; // s
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-const WEEKDAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 
 /** @typedef {Date | string | number} Time A string is in ISO 8601, and a number counts ms since 1970. */
 
@@ -15,7 +21,7 @@ const WEEKDAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Frida
  */
 export function bytes(count) {
   const unit = unitOf(count);
-  return `${number(count, unit)} ${UNITS[unit]}`;
+  return UNITS[unit](number(count, unit));
 }
 
 /**
@@ -24,7 +30,7 @@ export function bytes(count) {
  * @param {number} all
  */
 export function portion(done, all) {
-  return `${number(done, unitOf(all))} of ${bytes(all)}`;
+  return t('{done} of {all}', { done: number(done, unitOf(all)), all: bytes(all) });
 }
 
 /**
@@ -32,8 +38,17 @@ export function portion(done, all) {
  * @param {number} value
  */
 export function count(value) {
-  return value.toLocaleString('en-GB');
+  return value.toLocaleString(locale);
 }
+
+/**
+ * Formats three items as "a, b and c".
+ * @param {string[]} items
+ */
+export const list = (items) => new Intl.ListFormat(locale).format(items);
+
+/** Compares two names for `sort`, so that "Plan 2" comes before "plan 10". */
+export const compareNames = new Intl.Collator(locale, { numeric: true }).compare;
 
 /**
  * Formats seconds as "8 s", "3 min" or "2 h 5 min".
@@ -41,10 +56,12 @@ export function count(value) {
  */
 export function time(seconds) {
   if (seconds <= MINUTE) {
-    return `${Math.ceil(seconds)} s`;
+    return t('{seconds} s', { seconds: Math.ceil(seconds) });
   }
   const minutes = Math.ceil(seconds / MINUTE);
-  return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+  return minutes < 60
+    ? t('{minutes} min', { minutes })
+    : t('{hours} h {minutes} min', { hours: Math.floor(minutes / 60), minutes: minutes % 60 });
 }
 
 /**
@@ -52,47 +69,31 @@ export function time(seconds) {
  * @param {Time} at
  */
 export function date(at) {
-  const then = new Date(at);
-  const today = new Date();
-  const yesterday = new Date(today.getFullYear(), today.getMonth(), today.getDate() - 1);
-  if (then.toDateString() === today.toDateString()) {
-    return timeOfDay(then);
-  }
-  if (then.toDateString() === yesterday.toDateString()) {
-    return 'yesterday';
-  }
-  return then.getFullYear() === today.getFullYear() ? dayAndMonth(then) : fullDay(then);
+  return isDaysAgo(at, 0) ? timeOfDay(at) : day(at);
 }
 
 /**
- * Formats a time as "10:42".
+ * Formats a time as "today", "yesterday", "14 Dec" or "9 Oct 2025".
  * @param {Time} at
  */
-export const timeOfDay = (at) => timeToTheSecond(at).slice(0, -3);
+export function day(at) {
+  return nearDay(at) ?? (new Date(at).getFullYear() === new Date().getFullYear() ? dayAndMonth(at) : fullDay(at));
+}
 
-/**
- * Formats a time as "10:42:07".
- * @param {Time} at
- */
-export const timeToTheSecond = (at) => new Date(at).toTimeString().split(' ', 1)[0];
+/** Formats a time as "10:42". */
+export const timeOfDay = dateFormat({ timeStyle: 'short' });
 
-/**
- * Formats a time as "14 Dec".
- * @param {Time} at
- */
-export const dayAndMonth = (at) => `${new Date(at).getDate()} ${MONTHS[new Date(at).getMonth()]}`;
+/** Formats a time as "10:42:07". */
+export const timeToTheSecond = dateFormat({ timeStyle: 'medium' });
 
-/**
- * Formats a time as "14 Dec 2026".
- * @param {Time} at
- */
-export const fullDay = (at) => `${dayAndMonth(at)} ${new Date(at).getFullYear()}`;
+/** Formats a time as "14 Dec". */
+export const dayAndMonth = dateFormat({ day: 'numeric', month: 'short' });
 
-/**
- * Formats a time as "Monday".
- * @param {Time} at
- */
-export const weekday = (at) => WEEKDAYS[new Date(at).getDay()];
+/** Formats a time as "14 Dec 2026". */
+export const fullDay = dateFormat({ day: 'numeric', month: 'short', year: 'numeric' });
+
+/** Formats a time as "Monday". */
+export const weekday = dateFormat({ weekday: 'long' });
 
 /**
  * Formats a time as "14 Dec 2026, 10:42".
@@ -105,15 +106,17 @@ export const exactTime = (at) => `${fullDay(at)}, ${timeOfDay(at)}`;
  * @param {Time} at
  */
 export function dayName(at) {
-  return { [timeOfDay(at)]: 'Today', yesterday: 'Yesterday' }[date(at)] ?? `${weekday(at)} ${dayAndMonth(at)}`;
+  return capitalize(nearDay(at) ?? weekdayAndDate(at));
 }
+
+const weekdayAndDate = dateFormat({ weekday: 'long', day: 'numeric', month: 'short' });
 
 /**
  * Formats a time as "today at 10:42", "yesterday at 10:42" or "14 Dec at 10:42".
  * @param {Time} at
  */
 export function dayAndTime(at) {
-  return `${date(at) === timeOfDay(at) ? 'today' : date(at)} at ${timeOfDay(at)}`;
+  return t('{day} at {time}', { day: day(at), time: timeOfDay(at) });
 }
 
 /**
@@ -121,7 +124,10 @@ export function dayAndTime(at) {
  * @param {Time | null} at
  */
 export function until(at) {
-  return at ? `${new Date(at) > new Date() ? 'until' : 'ended'} ${date(at)}` : null;
+  if (!at) {
+    return null;
+  }
+  return new Date(at) > new Date() ? t('until {date}', { date: date(at) }) : t('ended {date}', { date: date(at) });
 }
 
 /**
@@ -138,7 +144,7 @@ export function plural(value, noun) {
  * @param {string} text
  */
 export function sentence(text) {
-  return text.charAt(0).toUpperCase() + text.slice(1) + (/[.?!]$/.test(text) ? '' : '.');
+  return capitalize(text) + (/[.?!]$/.test(text) ? '' : '.');
 }
 
 /**
@@ -147,7 +153,36 @@ export function sentence(text) {
  */
 export function lifetime(iso) {
   const days = /^P(\d+)D$/.exec(iso);
-  return days ? `${days[1]} ${days[1] === '1' ? 'day' : 'days'}` : iso.replace('PT', '').toLowerCase();
+  return days
+    ? t('{days, plural, one {# day} other {# days}}', { days: Number(days[1]) })
+    : iso.replace('PT', '').toLowerCase();
+}
+
+const capitalize = (text) => text.charAt(0).toLocaleUpperCase(locale) + text.slice(1);
+
+/**
+ * Returns a function that formats a time. It creates its formatter when it is first used, because that is slow.
+ * @param {Intl.DateTimeFormatOptions} options
+ * @returns {(at: Time) => string}
+ */
+function dateFormat(options) {
+  let formatter;
+  return (at) => {
+    formatter ??= new Intl.DateTimeFormat(locale, options);
+    return formatter.format(new Date(at));
+  };
+}
+
+/** Returns "today" or "yesterday"; null for other days. */
+function nearDay(at) {
+  const days = [0, 1].find((ago) => isDaysAgo(at, ago));
+  return days === undefined ? null : new Intl.RelativeTimeFormat(locale, { numeric: 'auto' }).format(-days, 'day');
+}
+
+function isDaysAgo(at, days) {
+  const then = new Date();
+  then.setDate(then.getDate() - days);
+  return then.toDateString() === new Date(at).toDateString();
 }
 
 function unitOf(count) {

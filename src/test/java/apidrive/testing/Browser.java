@@ -141,6 +141,12 @@ public class Browser implements AutoCloseable {
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
     }
 
+    /** Sets the browser's language for the pages that it opens from now on, such as {@code de-DE}. */
+    public void language(String tag) {
+        driver.executeCdpCommand("Emulation.setUserAgentOverride",
+                Map.of("userAgent", driver.executeScript("return navigator.userAgent"), "acceptLanguage", tag));
+    }
+
     /** Returns the console warnings and errors since the last call. */
     public List<String> consoleWarnings() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()

@@ -40,7 +40,7 @@ final class Chromium {
         options.setCapability("goog:loggingPrefs", logs);
         options.addArguments("--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run",
                 "--disable-background-networking", "--disable-component-update", "--disable-sync", "--hide-scrollbars",
-                "--disable-dev-shm-usage", "--force-prefers-reduced-motion",
+                "--disable-dev-shm-usage", "--force-prefers-reduced-motion", "--accept-lang=en-GB",
                 "--host-resolver-rules=MAP drive-test 127.0.0.1",
                 // Fewer processes load a page with a quarter less processor time.
                 "--in-process-gpu", "--enable-features=NetworkServiceInProcess2", "--disable-site-isolation-trials",

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 
 import apidrive.common.wire.Digest;
 import apidrive.directory.features.policy.Policies;
+import apidrive.http.RequestLanguage;
 import apidrive.http.RequestPath;
 import apidrive.http.route.Route;
 import apidrive.http.route.RouteTable;
@@ -40,6 +41,7 @@ public final class PageFilter extends HttpFilter {
             "/lib/pdfjs/cmaps/", List.of("pdfjs-dist", "cmaps/"));
     private static final String JAR = "META-INF/maven/org.webjars.npm/%s/pom.properties";
     private static final String FILE = "META-INF/resources/webjars/%s/%s/%s";
+    private static final String DOCS = "/docs/";
     private static final String LINKS = "/s/";
     private static final String LINK_PAGE = "/link/";
     /** The other paths of the original API Drive's home page. */
@@ -91,11 +93,11 @@ public final class PageFilter extends HttpFilter {
             return;
         }
         boolean isFile = isRead(request) && isPage;
-        byte[] file = isFile ? read(path.endsWith("/") ? path + "index.html" : path) : null;
+        byte[] file = isFile ? render(path.endsWith("/") ? path + "index.html" : path, request) : null;
         if (file == null && isFile && read(path + "/index.html") != null) {
             redirect(path.substring(path.lastIndexOf('/') + 1) + '/', response);
         } else if (file == null && wantsPage(request)) {
-            sendNotFound(path, response);
+            sendNotFound(path, request, response);
         } else if (file == null && isPage) {
             response.sendError(HttpServletResponse.SC_NOT_FOUND);
         } else if (file == null) {
@@ -140,9 +142,24 @@ public final class PageFilter extends HttpFilter {
         return TYPES.get(suffix);
     }
 
+    /** Returns a file as this request gets it, or null. */
+    private byte[] render(String path, HttpServletRequest request) throws IOException {
+        if (path.equals(Site.MODULE)) {
+            return site(request).module();
+        }
+        byte[] file = read(path);
+        boolean isTemplate = file != null && path.endsWith(".html") && !path.startsWith(DOCS);
+        return isTemplate ? site(request).fill(new String(file, StandardCharsets.UTF_8))
+                .getBytes(StandardCharsets.UTF_8) : file;
+    }
+
+    private static Site site(HttpServletRequest request) {
+        return new Site(RequestLanguage.of(request));
+    }
+
     /** Returns a file's bytes, or null. Not cached: files are small, and developers edit them while a node runs. */
     private byte[] read(String path) throws IOException {
-        if (path.startsWith("/docs/")) {
+        if (path.startsWith(DOCS)) {
             return Documentation.read(path).orElse(null);
         }
         if (!TYPES.containsKey(suffix(path)) || path.contains("..")) {
@@ -173,8 +190,9 @@ public final class PageFilter extends HttpFilter {
     /**
      * Sends the 404 page. As on all pages, its links are relative, so they work behind a proxy that adds a prefix.
      */
-    private void sendNotFound(String path, HttpServletResponse response) throws IOException {
-        String page = new String(read(NOT_FOUND), StandardCharsets.UTF_8).replace("{root}", root(path));
+    private void sendNotFound(String path, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
+        String page = new String(render(NOT_FOUND, request), StandardCharsets.UTF_8).replace("{root}", root(path));
         response.setStatus(HttpServletResponse.SC_NOT_FOUND);
         response.setContentType(TYPES.get("html"));
         response.getOutputStream().write(page.getBytes(StandardCharsets.UTF_8));
@@ -182,7 +200,7 @@ public final class PageFilter extends HttpFilter {
 
     /** Sends the start page at another path. A base element keeps its relative links working. */
     private void sendHome(String path, HttpServletRequest request, HttpServletResponse response) throws IOException {
-        String page = new String(read("/index.html"), StandardCharsets.UTF_8)
+        String page = new String(render("/index.html", request), StandardCharsets.UTF_8)
                 .replace("<head>", "<head><base href=\"" + root(path) + "\">");
         response.setHeader(POLICY, SECURITY_HEADERS.get(POLICY).replace("base-uri 'none'", "base-uri 'self'"));
         send(page.getBytes(StandardCharsets.UTF_8), TYPES.get("html"), request, response);

@@ -9,8 +9,10 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import apidrive.common.language.Language;
 import apidrive.directory.base.connection.ServingNodes;
 import apidrive.http.Answer;
+import apidrive.http.RequestLanguage;
 import apidrive.http.RequestMetrics;
 import apidrive.http.RequestPath;
 import apidrive.http.route.ProtocolFilter;
@@ -53,11 +55,13 @@ public record StorageNodeFilter(ProtocolFilter protocols, ServingNodes fullNodes
         List<String> urls = fullNodes.urls();
         String links = urls.stream().map(url -> LINK.formatted(HtmlEscapers.htmlEscaper().escape(url)))
                 .collect(Collectors.joining());
+        Language language = RequestLanguage.of(request);
+        String advice = urls.isEmpty() ? language.translate("No other server answers now. Try again later.")
+                : language.translate("Your files are on these servers:");
         try (InputStream template = request.getServletContext().getResourceAsStream(PAGE)) {
-            String page = new String(template.readAllBytes(), UTF_8)
+            String page = new Site(language).fill(new String(template.readAllBytes(), UTF_8))
                     .replace("{root}", PageFilter.root(RequestPath.of(request)))
-                    .replace("{advice}", urls.isEmpty() ? "No other server answers now. Try again later."
-                            : "Your files are on these servers:")
+                    .replace("{advice}", HtmlEscapers.htmlEscaper().escape(advice))
                     .replace("{servers}", links);
             Answer answer = Answer.of(STORAGE_NODE.status()).body("text/html; charset=utf-8", page.getBytes(UTF_8));
             PageFilter.SECURITY_HEADERS.forEach(answer::with);

@@ -84,7 +84,7 @@ public final class RouteTable {
         /api/admin/{changes,changes.csv,search}     jax-rs    admin    admin     none    no-store directory
 
         /{admin/*,shared/*,style.css}               page      all      admin     read
-        /lib/chart.js                               page      all      admin     read
+        /lib/{chart,site}.js                        page      all      admin     read
         /{favicon.svg,lib/*,docs/*}                 page      all      light     read
         /{,index.html}                              page      all      light     read    directory
         /{start/*,drive/*,view/*,account/*,link/*}  page      all      light     read    directory
