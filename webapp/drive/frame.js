@@ -1,10 +1,12 @@
 // What surrounds the list: the account's menu, the sidebar, the heading, and the texts for empty views.
 
 import { isFolder } from '../shared/shares.js';
+import { driveName } from '../shared/brand.js';
 import { el, replaceIfChanged } from '../shared/dom.js';
-import { bytes, dayAndTime, plural, sentence } from '../shared/format.js';
+import { bytes, dayAndTime, sentence } from '../shared/format.js';
 import { button } from '../shared/forms.js';
 import { faceTile, icon } from '../shared/icons.js';
+import { t } from '../shared/language.js';
 import { empty } from '../shared/parts.js';
 import { signOut } from '../shared/session.js';
 import { toast } from '../shared/toast.js';
@@ -53,19 +55,19 @@ export function setUpFrame(session) {
 /** `currentView` returns the view on the page; buttons call it when they are pressed. */
 export function showFrame(currentView, uploads) {
   const view = currentView();
-  document.title = `${view.title} · API Drive`;
+  document.title = `${view.title} · ${driveName}`;
   fill('places', places(view));
   fill('used', used(view));
   fill('head', el('div', {}, crumbs(view), view.about && el('p', { class: 'soft' }, view.about)),
     el('div', { class: 'actions' }, view.retry, view.folder && folderButtons(currentView, uploads),
       view.isTrash && !view.lockedSpace && mayRewind({ Space: view.space })
-        && terse('Rewind', 'rewind', () => openRewind({ Space: currentView().space, Path: '' })),
+        && terse(t('Rewind'), 'rewind', () => openRewind({ Space: currentView().space, Path: '' })),
       view.past
-        && button('Rewind to this time', () => openRewind(currentView().past, currentView().past.at), 'primary'),
+        && button(t('Rewind to this time'), () => openRewind(currentView().past, currentView().past.at), 'primary'),
       view.isTrash && view.items.length > 0 && (view.group
-        ? button('Restore all', () => restore(grouped(currentView().items)), 'primary')
+        ? button(t('Restore all'), () => restore(grouped(currentView().items)), 'primary')
         : mayPurge({ Space: view.space })
-          && button('Empty trash', () => deleteForever(currentView().items), 'danger'))));
+          && button(t('Empty trash'), () => deleteForever(currentView().items), 'danger'))));
   fill('tabs', view.isTrash && !view.group && trashTabs(view), view.past && pastNotice(currentView));
   fill('placeholder', view.items.length === 0 && placeholder(currentView, uploads));
   byId('total').textContent = total(membersOf(view.items));
@@ -76,7 +78,7 @@ export function showFrame(currentView, uploads) {
 function allowSearch(isAllowed) {
   Object.assign(byId('search'), {
     disabled: !isAllowed,
-    placeholder: isAllowed ? 'Search all files' : 'Search is off',
+    placeholder: isAllowed ? t('Search all files') : t('Search is off'),
   });
 }
 
@@ -89,13 +91,13 @@ function places({ lockedSpace, past, folder = past ?? (lockedSpace && { Space: l
   const publicFiles = !account.isDrivePrivate && groups.pop();
   return [
     link(folderHash(own), isEncrypted(own) ? 'lock' : 'folder', titleOf(own)),
-    link('#recent', 'clock', 'Recent'),
-    link('#favourites', 'star', 'Favourites'),
-    link('#received', 'people', 'Shared with me'),
-    link('#shared', 'link', 'Shared by me'),
+    link('#recent', 'clock', t('Recent')),
+    link('#favourites', 'star', t('Favourites')),
+    link('#received', 'people', t('Shared with me')),
+    link('#shared', 'link', t('Shared by me')),
     publicFiles && link(folderHash(publicFiles), 'globe', titleOf(publicFiles)),
-    link('#trash', 'delete', 'Trash'),
-    groups.length > 0 && el('p', {}, 'Groups'),
+    link('#trash', 'delete', t('Trash')),
+    groups.length > 0 && el('p', {}, t('Groups')),
     ...groups.map((group) => link(folderHash(group), isEncrypted(group) ? 'lock' : 'people', titleOf(group))),
   ];
 }
@@ -115,31 +117,34 @@ function trashTabs({ space }) {
 
 function pastNotice(currentView) {
   return el('div', { class: 'rewind-notice' }, icon('clock'),
-    el('div', {}, el('b', {}, `You are looking back to ${dayAndTime(currentView().past.at)}.`)),
-    button('Other time', () => openRewind(currentView().past)),
-    button('Back to now', async () => location.assign(folderHash(await nearestFolder(currentView().past)))));
+    el('div', {}, el('b', {}, t('You are looking back to {time}.', { time: dayAndTime(currentView().past.at) }))),
+    button(t('Other time'), () => openRewind(currentView().past)),
+    button(t('Back to now'), async () => location.assign(folderHash(await nearestFolder(currentView().past)))));
 }
 
 function used({ folder }) {
   const space = account.spaces.find(({ Name }) => Name === (folder && isOwn(folder) ? folder.Space : account.name));
   if (!space) {
-    return 'Storage';
+    return t('Storage');
   }
   const hasQuota = space.Quota !== null;
   return [
     hasQuota && el('progress', { max: space.Quota, value: space.Used, 'aria-hidden': 'true' }),
-    bytes(space.Used),
-    hasQuota && ` of ${bytes(space.Quota)}`,
-    ' used',
-    space.IsGroup && ` by ${space.DisplayName || space.Name}`,
-    space.HistoryCutAt && el('span', { class: 'badge warn' }, 'Versions removed'),
+    [
+      space.IsGroup && (space.DisplayName || space.Name),
+      hasQuota
+        ? t('{used} of {quota} used', { used: bytes(space.Used), quota: bytes(space.Quota) })
+        : t('{used} used', { used: bytes(space.Used) }),
+    ].filter(Boolean).join(' · '),
+    space.HistoryCutAt && el('span', { class: 'badge warn' }, t('Versions removed')),
   ];
 }
 
 function crumbs({ past, folder = past, title, space, group }) {
   const crumb = (href, text) => el('span', {}, el('a', { href }, text), icon('right'));
-  return el('nav', { class: 'crumbs', 'aria-label': 'Folders' }, group && crumb(trashHash({ Space: space }), 'Trash'),
-    folder && isReceived(folder) && crumb('#received', 'Shared with me'),
+  return el('nav', { class: 'crumbs', 'aria-label': t('Folders') },
+    group && crumb(trashHash({ Space: space }), t('Trash')),
+    folder && isReceived(folder) && crumb('#received', t('Shared with me')),
     folder && foldersAbove(folder).map((above) => crumb(folderHash({ ...above, at: folder.at }), titleOf(above))),
     el('h1', {}, title));
 }
@@ -152,21 +157,21 @@ const terse = (label, picture, click) =>
 function folderButtons(currentView, uploads) {
   const { folder, items } = currentView();
   const forFolder = (label, picture, act) => terse(label, picture, () => act(currentView().folder));
-  const chooseUpload = ({ currentTarget }) => openMenu(currentTarget, 'Upload', [[
-    { label: 'Files', icon: 'file', run: () => uploads.chooseFiles() },
-    { label: 'A folder', icon: 'folder', run: () => uploads.chooseFolder() },
+  const chooseUpload = ({ currentTarget }) => openMenu(currentTarget, t('Upload'), [[
+    { label: t('Files'), icon: 'file', run: () => uploads.chooseFiles() },
+    { label: t('A folder'), icon: 'folder', run: () => uploads.chooseFolder() },
   ]]);
   return [
-    mayShare(folder) && folder.Path !== '' && forFolder('Share folder', 'link', share),
+    mayShare(folder) && folder.Path !== '' && forFolder(t('Share folder'), 'link', share),
     folder.Path === '' && isOwn(folder) && folder.Space !== account.name
     && forFolder('Members', 'people', ({ Space }) => location.assign(`../account/#groups/${Space}`)),
     isEncrypted(folder)
-    && forFolder('Encryption', 'key',
+    && forFolder(t('Encryption'), 'key',
       (current) =>
         openKeys(current,
           isManager(current) && current.Path === '' && currentView().items.every((item) => item.mount))),
-    may('see', folder) && forFolder('Activity', 'clock', openActivity),
-    mayRewind(folder) && forFolder('Rewind', 'rewind', openRewind),
+    may('see', folder) && forFolder(t('Activity'), 'clock', openActivity),
+    mayRewind(folder) && forFolder(t('Rewind'), 'rewind', openRewind),
     may('add', folder) && may('see', folder) && newButton(currentView),
     may('add', folder)
     && el('button', {
@@ -174,18 +179,18 @@ function folderButtons(currentView, uploads) {
       class: items.length > 0 ? 'button primary' : 'button',
       'aria-haspopup': 'menu',
       click: chooseUpload,
-    }, icon('upload'), 'Upload'),
+    }, icon('upload'), t('Upload')),
   ];
 }
 
 function newButton(currentView) {
-  const opener = terse('New', 'plus', () => {
+  const opener = terse(t('New'), 'plus', () => {
     const { folder } = currentView();
-    openMenu(opener, 'New', [
+    openMenu(opener, t('New'), [
       [
-        { label: 'New folder', icon: 'folder', run: () => createFolder(folder) },
+        { label: t('New folder'), icon: 'folder', run: () => createFolder(folder) },
         may('read', folder) && may('change', folder)
-        && { label: 'New text file', icon: 'edit', run: () => createTextFile(folder) },
+        && { label: t('New text file'), icon: 'edit', run: () => createTextFile(folder) },
       ].filter(Boolean),
     ]);
   });
@@ -200,13 +205,13 @@ function placeholder(currentView, uploads) {
   const takesUploads = Boolean(view.folder && may('add', view.folder));
   card.classList.toggle('takes-uploads', takesUploads);
   card.append(el('div', { class: 'actions' }, view.nextStep, takesUploads && [
-    button('Choose files', () => uploads.chooseFiles(), 'primary'),
-    button('Choose a folder', () => uploads.chooseFolder()),
+    button(t('Choose files'), () => uploads.chooseFiles(), 'primary'),
+    button(t('Choose a folder'), () => uploads.chooseFolder()),
   ]));
   if (view.folder && mayRewind(view.folder) && hasHistory(view.folder)) {
     card.append(
       el('button', { type: 'button', class: 'button quiet', click: () => openRewind(currentView().folder) },
-        icon('rewind'), 'Files missing? Rewind this folder'),
+        icon('rewind'), t('Files missing? Rewind this folder')),
     );
   }
   if (view.folder?.Path === '' && isManager(view.folder) && !isEncrypted(view.folder)) {
@@ -216,7 +221,7 @@ function placeholder(currentView, uploads) {
         class: 'button quiet',
         'data-space': view.folder.Space,
         click: () => encrypt(view.folder),
-      }, icon('lock'), 'Encrypt this space'),
+      }, icon('lock'), view.folder.Space === account.name ? t('Encrypt my files') : t('Encrypt this group')),
     );
   }
   return card;
@@ -229,6 +234,10 @@ function total(items) {
   const folders = items.filter(isFolder).length;
   const files = items.length - folders;
   const size = items.reduce((sum, item) => sum + (item.Size ?? 0), 0);
-  return [folders && plural(folders, 'folder'), files && plural(files, 'file'), size && bytes(size)].filter(Boolean)
+  return [
+    folders && t('{count, plural, one {# folder} other {# folders}}', { count: folders }),
+    files && t('{count, plural, one {# file} other {# files}}', { count: files }),
+    size && bytes(size),
+  ].filter(Boolean)
     .join(' · ');
 }
