@@ -93,6 +93,10 @@ public final class PageFilter extends HttpFilter {
             return;
         }
         boolean isFile = isRead(request) && isPage;
+        if (isFile && path.equals("/lib/logo")) {
+            send(read("/shared/logo.svg"), type("svg"), request, response);
+            return;
+        }
         byte[] file = isFile ? render(path.endsWith("/") ? path + "index.html" : path, request) : null;
         if (file == null && isFile && read(path + "/index.html") != null) {
             redirect(path.substring(path.lastIndexOf('/') + 1) + '/', response);

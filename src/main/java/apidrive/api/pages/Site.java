@@ -34,7 +34,8 @@ record Site(Language language) {
         Document site = new Document().with("Language", language.code())
                 .with("Languages", Language.all().stream().map(Language::code).toList())
                 .with("Translations", Document.of(language.translations()))
-                .with("Brand", new Document().with("Name", NAME));
+                .with("Brand", new Document().with("Name", NAME).with("IsCustom", false)
+                        .with("LegalNotice", null).with("PrivacyPolicy", null));
         return ("export default " + Format.toJson(site) + ";\n").getBytes(UTF_8);
     }
 }

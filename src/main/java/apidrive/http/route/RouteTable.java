@@ -85,7 +85,7 @@ public final class RouteTable {
 
         /{admin/*,shared/*,style.css}               page      all      admin     read
         /lib/{chart,site}.js                        page      all      admin     read
-        /{favicon.svg,lib/*,docs/*}                 page      all      light     read
+        /{lib/*,docs/*}                             page      all      light     read
         /{,index.html}                              page      all      light     read    directory
         /{start/*,drive/*,view/*,account/*,link/*}  page      all      light     read    directory
         /home                                       page      all      light     read    any-case directory

@@ -99,7 +99,7 @@ class PageLayoutIT extends PageFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/", "/index.html", "/style.css", "/favicon.svg", "/start/main.js", "/view/",
+    @ValueSource(strings = {"/", "/index.html", "/style.css", "/lib/logo", "/start/main.js", "/view/",
             "/view/view.js", "/lib/js-sha256.js", "/lib/pdfjs/pdf.mjs", "/lib/pdfjs/pdf.worker.mjs",
         "/lib/pdfjs/standard_fonts/FoxitSerif.pfb", "/lib/pdfjs/cmaps/H.bcmap"})
     void static_files_have_security_headers_and_an_etag(String path) {

@@ -287,7 +287,7 @@ class ContractTest {
 
     @Test
     void native_routes_and_pages_stay_reachable() {
-        for (String path : List.of("/health/live", "/", "/index.html", "/style.css", "/favicon.svg", "/start/main.js",
+        for (String path : List.of("/health/live", "/", "/index.html", "/style.css", "/lib/logo", "/start/main.js",
                 "/admin/", "/lib/chart.js",
                 "/metrics")) {
             assertThat(web.get(path).status()).as(path).isEqualTo(200);
