@@ -37,7 +37,6 @@ export function setUpFrame(session) {
   byId('open-side').append(icon('menu'));
   byId('places').addEventListener('click', () => byId('side').togglePopover(false));
   byId('me').append(faceTile(name));
-  byId('me').ariaLabel = `Your account: ${byId('me').textContent}`;
   byId('me').addEventListener('click', () =>
     openMenu(byId('me'), name, [
       [

@@ -1,5 +1,7 @@
 // Copies links.
 
+import { t } from './language.js';
+
 const SHOWN = 2_000; // ms for which a button says "Copied"
 
 /**
@@ -11,13 +13,13 @@ export async function copyWithFeedback(button, text) {
   button.style.minWidth = `${button.offsetWidth}px`;
   button.dataset.label ??= button.textContent;
   if (await copy(text, button)) {
-    button.textContent = 'Copied';
-    document.getElementById('spoken').textContent = 'Copied';
+    button.textContent = t('Copied');
+    document.getElementById('spoken').textContent = t('Copied');
     setTimeout(() => {
       button.textContent = button.dataset.label;
     }, SHOWN);
   } else {
-    prompt('Copy this:', text);
+    prompt(t('Copy this:'), text);
   }
 }
 

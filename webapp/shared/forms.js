@@ -4,6 +4,7 @@ import { copyWithFeedback } from './copy.js';
 import { el, find } from './dom.js';
 import { icon } from './icons.js';
 import { sentence } from './format.js';
+import { t } from './language.js';
 
 /** @import { Attributes, Content, Listener } from './dom.js' */
 /** @import { IconName } from './icons.js' */
@@ -25,9 +26,9 @@ import { sentence } from './format.js';
 
 const DAY = 86_400_000; // ms
 /** @type {[number | '', string][]} */
-const ENDS = [['', 'Never'], [1, 'In a day'], [7, 'In a week'], [30, 'In 30 days'], [365, 'In a year']];
-const NAME_RULE = 'Use only the letters a to z, digits, dots, hyphens and underscores. '
-  + 'Begin with a letter or a digit.';
+const ENDS = [['', t('Never')], [1, t('In a day')], [7, t('In a week')], [30, t('In 30 days')], [365, t('In a year')]];
+const NAME_RULE = t('Use only the letters a to z, digits, dots, hyphens and underscores. '
+  + 'Begin with a letter or a digit.');
 
 /** Attributes of a field whose text the browser must not correct or complete. */
 export const VERBATIM = { autocomplete: 'off', autocapitalize: 'none', spellcheck: 'false' };
@@ -48,7 +49,11 @@ export function field(label, attributes, hint) {
  * @param {InputAttributes} [attributes]
  * @param {string} [hint]
  */
-export function nameField(label, attributes = {}, hint = 'Letters, digits, dots and hyphens, such as maria.lopez.') {
+export function nameField(
+  label,
+  attributes = {},
+  hint = t('Letters, digits, dots and hyphens, such as maria.lopez.'),
+) {
   const input = ({ target }) => {
     const { value, selectionStart, selectionEnd } = target;
     if (/[A-Z]/.test(value)) {
@@ -79,8 +84,8 @@ export function emailField(label, attributes = {}, hint = null) {
 }
 
 /** The field `code` for the second factor. */
-export function codeField(hint = 'No phone at hand? Type one of your recovery codes.') {
-  return field('Code from your authenticator app', {
+export function codeField(hint = t('No phone at hand? Type one of your recovery codes.')) {
+  return field(t('Code from your authenticator app'), {
     name: 'code',
     required: true,
     maxlength: 32,
@@ -101,7 +106,7 @@ export function newPasswordField(label) {
     minlength: 10,
     maxlength: 256,
     autocomplete: 'new-password',
-  }, 'At least 10 characters, and not a common password. Several unrelated words work well.');
+  }, t('At least 10 characters, and not a common password. Several unrelated words work well.'));
 }
 
 /**
@@ -116,7 +121,7 @@ export function select(label, name, options) {
 }
 
 /** The field `days`; endsAt turns its value into a time. */
-export const endField = () => select('Ends', 'days', ENDS);
+export const endField = () => select(t('Ends'), 'days', ENDS);
 
 /** @param {string | number} days */
 export const endsAt = (days) => (days ? new Date(Date.now() + Number(days) * DAY).toISOString() : undefined);
@@ -143,7 +148,7 @@ export function button(label, click, kind = '', subject = null) {
   return el('button', {
     type: 'button',
     class: `button ${kind}`,
-    'aria-label': subject && `${label}: ${subject}`,
+    'aria-label': subject && t('{action}: {subject}', { action: label, subject }),
     click,
   }, label);
 }
@@ -159,7 +164,7 @@ export function iconButton(name, label, subject, click) {
     type: 'button',
     class: 'button only',
     title: label,
-    'aria-label': `${label}: ${subject}`,
+    'aria-label': t('{action}: {subject}', { action: label, subject }),
     click,
   }, icon(name));
 }
@@ -174,7 +179,7 @@ export const submit = (label, kind = 'primary') => el('button', { type: 'submit'
  */
 export function copyField(label, value, kind = '') {
   return el('div', { class: 'line' }, field(label, { readonly: true, value, focus: ({ target }) => target.select() }),
-    button('Copy', ({ currentTarget }) => copyWithFeedback(currentTarget, value), kind, label));
+    button(t('Copy'), ({ currentTarget }) => copyWithFeedback(currentTarget, value), kind, label));
 }
 
 /** @param {string} url */
@@ -189,8 +194,8 @@ export const isLoopback = (url) => /^(localhost|127\.[\d.]+|\[::1\])$/.test(new 
 export function linkField(label, url, kind) {
   return el('div', { class: 'stack' }, copyField(label, url, kind),
     isLoopback(url)
-      && el('small', { class: 'soft' }, 'This link works only on the computer that runs the drive. ',
-        'For other people, its operator must set --host and --url.'));
+      && el('small', { class: 'soft' }, t('This link works only on the computer that runs the drive. '
+        + 'For other people, its operator must set --host and --url.')));
 }
 
 /**
@@ -244,7 +249,7 @@ export function openDialog(title) {
   const body = el('div', { class: 'stack' });
   const close = () => dialog.close();
   const dialog = el('dialog', { class: 'sheet', 'aria-label': title },
-    el('div', { class: 'heading' }, el('h2', {}, title), iconButton('remove', 'Close', title, close)), body);
+    el('div', { class: 'heading' }, el('h2', {}, title), iconButton('remove', t('Close'), title, close)), body);
   const closed = new Promise((resolve) => {
     dialog.addEventListener('close', resolve);
   }).then(() => dialog.remove());
@@ -262,7 +267,7 @@ export function openDialog(title) {
  * @param {Dialog} dialog
  * @param {string} [kind]
  */
-export const doneButton = (dialog, kind) => el('div', { class: 'buttons' }, button('Done', dialog.close, kind));
+export const doneButton = (dialog, kind) => el('div', { class: 'buttons' }, button(t('Done'), dialog.close, kind));
 
 /**
  * Asks before an action that cannot be undone. The dialog stays open with the error if `act` fails.
@@ -273,7 +278,7 @@ export const doneButton = (dialog, kind) => el('div', { class: 'buttons' }, butt
  */
 export function confirmAction(title, text, label, act) {
   const dialog = openDialog(title);
-  dialog.show(form([el('p', {}, text)], [button('Cancel', dialog.close), submit(label, 'danger')], async () => {
+  dialog.show(form([el('p', {}, text)], [button(t('Cancel'), dialog.close), submit(label, 'danger')], async () => {
     await act();
     dialog.close();
   }));

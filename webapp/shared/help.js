@@ -2,6 +2,7 @@
 
 import { el } from './dom.js';
 import { ObjectLocked } from './http.js';
+import { t } from './language.js';
 
 const NO_ROOM = 507;
 
@@ -24,7 +25,7 @@ export const helpLink = (page, label) => el('a', { href: helpUrl(page), target: 
  */
 export function helpFor(failure) {
   if (failure instanceof ObjectLocked) {
-    return helpLink('docs/use/s3-object-lock.html', 'About object lock');
+    return helpLink('docs/use/s3-object-lock.html', t('Why is it locked?'));
   }
-  return failure.status === NO_ROOM ? helpLink('docs/use/free-space.html', 'Free up space') : null;
+  return failure.status === NO_ROOM ? helpLink('docs/use/free-space.html', t('Free up storage')) : null;
 }

@@ -83,10 +83,27 @@ export const fileTile = (name) =>
   tile(Object.keys(FILE_KINDS).find((kind) => FILE_KINDS[kind].test(name)) ?? '',
     /\.(\w{1,4})$/.exec(name)?.[1].toUpperCase() ?? icon('file'));
 
+const FACE_COLOURS = 8; // as in style.css
+const letters = new Intl.Segmenter();
+
 /**
- * Shows the initials of a person or group.
+ * The avatar of a person: the initials, on a colour that follows from the name.
  * @param {string} name
  */
-export const faceTile = (name) => tile('face', name.split(/\s+/, 2).map(([first]) => first).join('').toUpperCase());
+export function faceTile(name) {
+  const words = name.match(/[\p{L}\p{N}][^\s._@]*/gu) ?? [name];
+  const initials = words.filter((_, index) => index === 0 || index === words.length - 1)
+    .map((word) => letters.segment(word).containing(0)?.segment).join('');
+  const colour = [...name].reduce((hash, letter) => (hash * 31 + letter.codePointAt(0)) % 65_521, 0) % FACE_COLOURS;
+  const face = tile(`face colour-${colour}`);
+  face.dataset.initials = initials.toUpperCase(); // drawn by CSS, so that they are no part of any text or label
+  return face;
+}
+
+/**
+ * A small avatar and the name, for a line of text.
+ * @param {string} name
+ */
+export const person = (name) => el('span', { class: 'person' }, faceTile(name), el('bdi', {}, name));
 
 const tile = (kind, content) => el('span', { class: `tile ${kind}`, 'aria-hidden': 'true' }, content);

@@ -1,10 +1,12 @@
 // Parts of the account page and of the page behind a link. Their styles are in parts.css.
 
+import { driveName } from './brand.js';
 import { el, find } from './dom.js';
 import { button } from './forms.js';
 import { DriveUnavailable, RETRY_PAUSE, send } from './http.js';
 import { icon } from './icons.js';
 import { sentence } from './format.js';
+import { t } from './language.js';
 
 /** @import { Child, Content } from './dom.js' */
 /** @import { IconName } from './icons.js' */
@@ -57,8 +59,8 @@ export function pageCard(title, text, ...children) {
  * @type {[string, string]}
  */
 export const UNAVAILABLE = [
-  'The drive is unavailable',
-  'This page tries again by itself. If it takes longer than a few minutes, tell the administrator.',
+  t('The drive is unavailable'),
+  t('This page tries again by itself. If it takes longer than a few minutes, tell the administrator.'),
 ];
 
 /**
@@ -73,8 +75,8 @@ export function errorCard(failure, retry, title = null) {
     setTimeout(() => card.isConnected && retry(), RETRY_PAUSE);
     return card;
   }
-  return pageCard(title ?? 'This cannot be loaded now', sentence(failure.message),
-    button('Try again', retry, 'primary'));
+  return pageCard(title ?? t('This cannot be loaded now'), sentence(failure.message),
+    button(t('Try again'), retry, 'primary'));
 }
 
 /**
@@ -90,9 +92,9 @@ export async function paged(url, append) {
     more.hidden = after === null;
     append(page.Entries, after !== null);
   };
-  const more = button('Show more', async () => {
+  const more = button(t('Show more'), async () => {
     more.disabled = true;
-    more.textContent = await load().then(() => 'Show more', () => 'Not loaded. Try again');
+    more.textContent = await load().then(() => t('Show more'), () => t('Not loaded. Try again'));
     more.disabled = false;
   }, 'more');
   await load();
@@ -114,7 +116,7 @@ export function router(build) {
     if (render === latestRender) {
       const hadFocus = main.contains(document.activeElement);
       main.replaceChildren(el('div', {}, view));
-      document.title = `${main.querySelector('h1').textContent} · API Drive`;
+      document.title = `${main.querySelector('h1').textContent} · ${driveName}`;
       (find(main, '.lone input:not([readonly])') ?? (hadFocus ? main : null))?.focus({ preventScroll: true });
       document.documentElement.dataset.ready = '';
     }

@@ -2,11 +2,12 @@
 // if signed out.
 
 import { drive, withMessages, send, useCsrf } from './http.js';
+import { t } from './language.js';
 
 const UNKNOWN = { Name: null, Account: null, PublicAccess: 'write' };
 const TIMEOUT = 10_000; // ms after which a page works without knowing the session
 
-export const LOCKED_OUT = 'Too many attempts. Wait a few minutes, then try again.';
+export const LOCKED_OUT = t('Too many attempts. Wait a few minutes, then try again.');
 
 /** Whether the server takes objects and resumable uploads from this browser. */
 export const mayUpload = (session) => session.Name !== null || session.PublicAccess === 'write';
@@ -31,7 +32,7 @@ export async function startSession(route, body) {
 export function signIn(name, password, code, staysSignedIn) {
   const body = { Name: name.trim().toLowerCase(), Password: password, Code: code, StaysSignedIn: staysSignedIn };
   return startSession('session', body)
-    .catch(withMessages({ 401: 'The name or the password is wrong. Try again.', 429: !code && LOCKED_OUT }));
+    .catch(withMessages({ 401: t('The name or the password is wrong. Try again.'), 429: !code && LOCKED_OUT }));
 }
 
 /** Asks for a recent sign-in, if there is none, before a step that goes on outside this page. */
@@ -51,7 +52,7 @@ export async function showSession() {
   });
   const session = await Promise.race([loadSession().catch(() => UNKNOWN), late]);
   const link = /** @type {HTMLAnchorElement} */ (document.getElementById('account'));
-  link.textContent = session.Account ? 'My files' : 'Sign in';
+  link.textContent = session.Account ? t('My files') : t('Sign in');
   link.href = new URL(session.Account ? '../drive/' : '../account/', import.meta.url).href;
   link.hidden = false;
   return session;

@@ -2,6 +2,7 @@
 
 import { el } from './dom.js';
 import { button, iconButton } from './forms.js';
+import { t } from './language.js';
 
 const SHOWN = 15_000; // ms
 const element = document.getElementById('toast');
@@ -17,8 +18,8 @@ export function toast(text, { undo = null, extra = null, stays = false } = {}) {
   clearTimeout(timer);
   undoAction = undo;
   element.replaceChildren(
-    el('div', {}, el('p', {}, text), undo && button('Undo', undoLast, 'quiet'), extra,
-      iconButton('remove', 'Close', 'message', hide)),
+    el('div', {}, el('p', {}, text), undo && button(t('Undo'), undoLast, 'quiet'), extra,
+      iconButton('remove', t('Close'), t('message'), hide)),
   );
   timer = stays ? null : setTimeout(hideUnlessInUse, SHOWN);
 }
