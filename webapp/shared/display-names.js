@@ -2,6 +2,7 @@
 // that imports this module learns those of each answer before it gets the answer.
 
 import { drive, onAnswer, send } from './http.js';
+import { t } from './language.js';
 import { batches } from './paging.js';
 
 /** The members of answers that have short names. */
@@ -18,7 +19,7 @@ export const shortName = (text) =>
   (!known.has(text) && [...known].find(([, shown]) => shown.toLowerCase() === text.toLowerCase())?.[0]) || text;
 
 /** Returns a place such as "Sales/Offers/plan.pdf". `Space` is null if it has been deleted. */
-export const placeOf = ({ Space, Path }) => `${displayName(Space) ?? '(deleted space)'}/${Path}`;
+export const placeOf = ({ Space, Path }) => `${displayName(Space) ?? t('(deleted account or group)')}/${Path}`;
 
 /** Whether a row of the log is the beginning, change or end of a share. */
 export const isShareChange = ({ Action, Detail }) => ['share', 'unshare'].includes(Action) && Boolean(Detail);

@@ -4,6 +4,7 @@ import { displayName, placeOf } from './display-names.js';
 import { el } from './dom.js';
 import { button, form, openDialog, submit } from './forms.js';
 import { drive, send } from './http.js';
+import { t } from './language.js';
 import { allEntries, batches } from './paging.js';
 import { grantOf } from './shares.js';
 import { tickList } from './ticks.js';
@@ -19,12 +20,12 @@ export function linkList(legend, links, isTicked = ({ IsLowRisk }) => IsLowRisk)
     links.map((link) => ({
       id: link.Id,
       isTicked: isTicked(link),
-      label: link.Path === '' ? `All files of ${displayName(link.Space)}` : placeOf(link),
-      hints: [`${grantOf(link)} · by ${link.CreatedBy}`],
+      label: link.Path === '' ? t('All files of {name}', { name: displayName(link.Space) }) : placeOf(link),
+      hints: [[grantOf(link), t('by {name}', { name: displayName(link.CreatedBy) })].join(' · ')],
     })));
   element.firstChild.after(
     el('p', { class: 'soft' },
-      'A ticked link works at the same address, which its former owner still knows. The others do not work.'),
+      t('A ticked link works at the same address, which its former owner still knows. The others do not work.')),
   );
   return { element, ids: () => ticked().map(({ id }) => id) };
 }
@@ -38,10 +39,14 @@ export function linkList(legend, links, isTicked = ({ IsLowRisk }) => IsLowRisk)
  */
 export async function confirmHandOver({ title, text, label, kind, links, to, isTicked }, act) {
   const dialog = openDialog(title);
-  const list = linkList(to ? `Links that ${displayName(to)} takes over` : 'Links that you take over', links, isTicked);
+  const list = linkList(
+    to ? t('Links that {name} takes over', { name: displayName(to) }) : t('Links that you take over'),
+    links,
+    isTicked,
+  );
   let isDone = false;
   dialog.show(
-    form([el('p', {}, text), list.element], [button('Cancel', dialog.close), submit(label, kind)], async () => {
+    form([el('p', {}, text), list.element], [button(t('Cancel'), dialog.close), submit(label, kind)], async () => {
       for (const Ids of batches(list.ids(), MAX_IDS)) {
         await send('POST', drive('shares/hand-over'), { Ids, To: to });
       }
@@ -56,11 +61,11 @@ export async function confirmHandOver({ title, text, label, kind, links, to, isT
 
 /** A button that offers to take stopped links over. `subject` tells screen readers which. */
 export const takeOverButton = (links, subject, onTaken) =>
-  button('Take over', () =>
+  button(t('Take over'), () =>
     confirmHandOver({
-      title: 'Take over stopped links',
-      text: 'A link stops when its owner may no longer share its files.',
-      label: 'Take over',
+      title: t('Take over stopped links'),
+      text: t('A link stops when its owner may no longer share its files.'),
+      label: t('Take over'),
       links,
       isTicked: () => links.length === 1,
     }, onTaken), '', subject);

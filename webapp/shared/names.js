@@ -1,5 +1,7 @@
 // Rules for the names of files and folders.
 
+import { t } from './language.js';
+
 const FORBIDDEN = /[<>:"\\|?*]/;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: finding them is its purpose
 const CONTROL = /[\u0000-\u001f]/;
@@ -9,14 +11,15 @@ const MAX_URL_PATH = 4_000; // half of the 8 KiB that web servers allow for all 
 
 /** Says why Windows cannot store a file or folder with this name; null if it can. */
 export function windowsWarning(name) {
-  const reason = [
-    FORBIDDEN.test(name) && `a name with “${FORBIDDEN.exec(name)[0]}”`,
-    CONTROL.test(name) && 'a name with control characters',
-    /[. ]$/.test(name) && 'a name that ends in a dot or a space',
-    DEVICE.test(name) && `the name “${DEVICE.exec(name)[1]}”`,
-    name.length > MAX_LENGTH && `a name of more than ${MAX_LENGTH} characters`,
-  ].find(Boolean);
-  return reason ? `Windows cannot store ${reason}.` : null;
+  return [
+    FORBIDDEN.test(name)
+    && t('Windows cannot store a name with “{character}”.', { character: FORBIDDEN.exec(name)[0] }),
+    CONTROL.test(name) && t('Windows cannot store a name with control characters.'),
+    /[. ]$/.test(name) && t('Windows cannot store a name that ends in a dot or a blank.'),
+    DEVICE.test(name) && t('Windows cannot store the name “{name}”.', { name: DEVICE.exec(name)[1] }),
+    name.length > MAX_LENGTH
+    && t('Windows cannot store a name of more than {count} characters.', { count: MAX_LENGTH }),
+  ].find(Boolean) ?? null;
 }
 
 /** The first warning about a name in the path, if any. */

@@ -2,6 +2,7 @@
 
 import { el, svg } from './dom.js';
 import { drive, send } from './http.js';
+import { t } from './language.js';
 
 /** A figure with the QR code of `text`. `label` describes it to screen readers. */
 export const qrCode = (text, label, captionText) =>
@@ -16,7 +17,7 @@ export function qrFigure(encoded, label, captionText) {
     code.append(svg('path', { d: Path }));
   }, () => {
     code.remove();
-    caption.textContent = 'The QR code cannot be loaded now.';
+    caption.textContent = t('The QR code cannot be loaded now.');
   });
   return el('figure', { class: 'qr' }, code, caption);
 }

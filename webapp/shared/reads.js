@@ -7,27 +7,28 @@ import { dayAndTime, sentence } from './format.js';
 import { button, doneButton, iconButton, openDialog } from './forms.js';
 import { drive, send } from './http.js';
 import { fileTile, iconTile } from './icons.js';
+import { rich, t } from './language.js';
 import { paged, row } from './parts.js';
 
-const NOTHING = 'No download or preview is on record.';
+const NOTHING = t('No download or preview is on record.');
 
 /** The button that shows what a device, key or browser of the person has read. */
 export const readsButton = (id, name) =>
-  iconButton('eye', 'What it read', name, () => openReads(`What “${name}” read`, `credentials/${id}`));
+  iconButton('eye', t('What it read'), name, () => openReads(t('What “{name}” read', { name }), `credentials/${id}`));
 
 /** The button that shows what was read through a link. */
 export const visitsButton = (id, name) =>
-  iconButton('eye', 'Visits', name, () => openReads(`Visits of the link to “${name}”`, `links/${id}`));
+  iconButton('eye', t('Visits'), name, () => openReads(t('Visits of the link to “{name}”', { name }), `links/${id}`));
 
 /** The button that lists all devices, keys and browsers that have read files, also those that have ended. */
 export const readersButton = () =>
-  button('See what they read',
+  button(t('See what they read'),
     () =>
-      openList('Devices, keys and browsers that read files', 'This includes those that are no longer connected.',
+      openList(t('Devices, keys and browsers that read files'), t('This includes those that are no longer connected.'),
         async (list) => list.append(...(await send('GET', drive('reads/credentials'))).map(readerRow))));
 
 function openReads(title, route) {
-  openList(title, 'Downloads and previews, the newest first. A file is listed once for each hour and address.',
+  openList(title, t('Downloads and previews, the newest first. A file is listed once for each hour and address.'),
     (list) => paged(drive(`reads/${route}`), (reads) => list.append(...reads.map(readRow))));
 }
 
@@ -49,7 +50,11 @@ function readRow({ At, Space, Path, Client }) {
   return row({
     tile: fileTile(Path),
     name: el('bdi', {}, names.pop()),
-    about: ['In ', el('bdi', {}, names.join('/')), ` · ${dayAndTime(At)} · from ${Client.replace(/\/32$/, '')}`],
+    about: rich('In {folder} · {time} · from {address}', {
+      folder: el('bdi', {}, names.join('/')),
+      time: dayAndTime(At),
+      address: Client.replace(/\/32$/, ''),
+    }),
   });
 }
 
@@ -57,7 +62,7 @@ function readerRow({ Id, Name, ReadAt, HasEnded }) {
   const name = readerName(Name);
   return row({
     tile: iconTile('screen'),
-    name: [el('bdi', {}, name), ' ', HasEnded && el('span', { class: 'badge' }, 'Disconnected')],
-    about: `Last read ${dayAndTime(ReadAt)}`,
+    name: [el('bdi', {}, name), ' ', HasEnded && el('span', { class: 'badge' }, t('Disconnected'))],
+    about: t('Last read {time}', { time: dayAndTime(ReadAt) }),
   }, readsButton(Id, name));
 }

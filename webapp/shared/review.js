@@ -2,9 +2,10 @@
 
 import { learnNames } from './display-names.js';
 import { el } from './dom.js';
-import { count, plural, sentence } from './format.js';
+import { sentence } from './format.js';
 import { confirmAction, field, form, select, submit } from './forms.js';
 import { drive, send } from './http.js';
+import { t } from './language.js';
 import { allEntries, batches } from './paging.js';
 import { describe, makerOf } from './review-entries.js';
 import { tickList } from './ticks.js';
@@ -22,12 +23,12 @@ export const removeEntries = async (Ids) => (await send('POST', drive('review/re
  * before `lockedAt`, or before today.
  */
 export async function reviewPanel(subject, lockedAt) {
-  const since = field('Made since', {
+  const since = field(t('Made since'), {
     name: 'since',
     type: 'date',
     value: firstDay(new Date(lockedAt ?? Date.now())),
   });
-  const maker = select('Made with', 'maker', []);
+  const maker = select(t('Made with'), 'maker', []);
   const list = el('div');
   const status = el('div', { role: 'status' });
   const start = () => new Date(since.control.value ? `${since.control.value}T00:00` : 0);
@@ -49,7 +50,7 @@ export async function reviewPanel(subject, lockedAt) {
     const shown = entries.filter((entry) => ['', makerOf(entry)].includes(maker.control.value));
     list.replaceChildren(shown.length > 0
       ? removalForm(shown.map((entry) => describe(entry, start())), status, load)
-      : el('p', {}, 'There is nothing from this time.'));
+      : el('p', {}, t('There is nothing from this time.')));
   }
 
   since.addEventListener('change',
@@ -71,22 +72,25 @@ function offerMakers(control, entries) {
   const chosen = control.value;
   control.replaceChildren(
     ...Array.from(new Set(['', ...entries.map(makerOf), chosen]),
-      (value) => el('option', { value, selected: value === chosen }, value || 'Any password or key')),
+      (value) => el('option', { value, selected: value === chosen }, value || t('Any password or key'))),
   );
 }
 
 function removalForm(items, status, reload) {
-  const { element, ticked } = tickList('Tick what should not be there', items);
-  return form([element], [submit('Remove selected', 'danger')], () => {
+  const { element, ticked } = tickList(t('Tick what should not be there'), items);
+  return form([element], [submit(t('Remove selected'), 'danger')], () => {
     const chosen = ticked();
     if (chosen.length === 0) {
-      throw new Error('Tick what you want to remove.');
+      throw new Error(t('Tick what you want to remove.'));
     }
-    const text = el('span', { role: 'status' }, 'No file is deleted. You cannot undo this.');
-    confirmAction(`Remove ${plural(chosen.length, 'item')}?`, text, 'Remove', async () => {
+    const text = el('span', { role: 'status' }, t('No file is deleted. You cannot undo this.'));
+    confirmAction(t('Remove {count, plural, one {# item} other {# items}}?', { count: chosen.length }), text,
+      t('Remove'), async () => {
       const failures = await removeAll(chosen, text).finally(reload);
-      status.replaceChildren(el('p', {}, `Removed ${count(chosen.length - failures.length)} of `
-        + `${count(chosen.length)}.`), ...failures.map((failure) => el('p', { class: 'error' }, failure)));
+      status.replaceChildren(
+        el('p', {}, t('Removed {done} of {count}.', { done: chosen.length - failures.length, count: chosen.length })),
+        ...failures.map((failure) => el('p', { class: 'error' }, failure)),
+      );
       status.scrollIntoView({ block: 'nearest' });
     });
   });
@@ -96,9 +100,9 @@ function removalForm(items, status, reload) {
 async function removeAll(items, progress) {
   const failures = [];
   for (const [index, batch] of batches(items, MAX_IDS).entries()) {
-    progress.textContent = `Removing: ${count(index * MAX_IDS)} of ${count(items.length)} done.`;
+    progress.textContent = t('Removing: {done} of {count} done.', { done: index * MAX_IDS, count: items.length });
     for (const { Id, Detail } of await removeEntries(batch.map(({ id }) => id))) {
-      failures.push(`${batch.find(({ id }) => id === Id).label}: ${sentence(Detail)}`);
+      failures.push(`${batch.find(({ id }) => id === Id).label} · ${sentence(Detail)}`);
     }
   }
   return failures;

@@ -1,12 +1,13 @@
 // The roles in a group.
 
 import { el } from './dom.js';
+import { t } from './language.js';
 
 /** For each role, from the lowest up: its name for people, and what it allows. */
 export const ROLES = {
-  viewer: ['Viewer', 'Opens and downloads files.'],
-  editor: ['Editor', 'Also adds, changes, deletes and shares files.'],
-  manager: ['Manager', 'Also decides about members, storage and history.'],
+  viewer: [t('Viewer'), t('Opens and downloads files.')],
+  editor: [t('Editor'), t('Also adds, changes, deletes and shares files.')],
+  manager: [t('Manager'), t('Also decides about members, storage and history.')],
 };
 
 /** A list to choose a role from, with `role` chosen. */

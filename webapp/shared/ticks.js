@@ -1,8 +1,8 @@
 // A list in which a person ticks items. Its styles are in forms.css.
 
 import { el } from './dom.js';
-import { count } from './format.js';
 import { button, option } from './forms.js';
+import { t } from './language.js';
 
 const PAGE = 200; // rows that are drawn at a time
 
@@ -17,8 +17,8 @@ export function tickList(legend, items) {
     some.forEach((item) => (target.checked ? chosen.add(item) : chosen.delete(item)));
     update();
   };
-  const all = option(`Select all ${count(items.length)}`, { type: 'checkbox', change: tick(items) });
-  const more = button('Show more', drawPage);
+  const all = option(t('Select all {count}', { count: items.length }), { type: 'checkbox', change: tick(items) });
+  const more = button(t('Show more'), drawPage);
 
   function update() {
     rows.querySelectorAll('input').forEach((box, index) => {

@@ -12,7 +12,7 @@ import { withQuery } from './preview/source.js';
 /**
  * Shows files[index], and calls `onMove` with each new index. `actionsFor` returns the further buttons of a file.
  * Returns {closed, close, reload, showLock}; the last shows a changed Lock, and leaves the preview as it is.
- * @param {{Name: string, Size: number, url: string, Lock?: object, save?: () => unknown}[]} files
+ * @param {{Name: string, Size: number, url: string, Lock?: any, save?: () => unknown}[]} files
  * @param {number} index
  * @param {{onMove?: (index: number) => unknown, actionsFor?: (file: object) => Action[]}} [options]
  */

@@ -3,6 +3,7 @@
 import { el } from '../../shared/dom.js';
 import { dayAndTime } from '../../shared/format.js';
 import { form, openDialog, submit } from '../../shared/forms.js';
+import { t } from '../../shared/language.js';
 import { ROOM_NOTE, changesAnything, effectList } from '../../shared/rewind/effects.js';
 import { lastRewind } from '../../shared/rewind/progress.js';
 import { rewindSteps } from '../../shared/rewind/steps.js';
@@ -15,7 +16,7 @@ import { showRewind, startRewind } from './progress.js';
 /** Begins with the preview if a moment is given. */
 export function openRewind({ Space, Path }, givenMoment) {
   const folder = { Space, Path };
-  const dialog = openDialog(`Rewind “${titleOf(folder)}”`);
+  const dialog = openDialog(t('Rewind “{name}”', { name: titleOf(folder) }));
   const steps = rewindSteps((day) => changeChart(folder, day), async (moment, back) => {
     const preview = await previewRewind(folder, moment);
     const start = async () => {
@@ -27,15 +28,15 @@ export function openRewind({ Space, Path }, givenMoment) {
         class: 'button',
         click: dialog.close,
         href: folderHash({ Space, Path: preview.EarlierPath, at: moment }),
-      }, 'Browse as it was');
+      }, t('Browse as it was'));
     return form([
-      el('h3', { tabindex: -1 }, `Back to ${dayAndTime(moment)}`),
-      preview.EarlierPath === null && el('p', {}, 'This folder did not exist at that time.'),
+      el('h3', { tabindex: -1 }, t('Back to {time}', { time: dayAndTime(moment) })),
+      preview.EarlierPath === null && el('p', {}, t('This folder did not exist at that time.')),
       effectList(folder, preview, (page) => previewRewind(folder, moment, page)),
       el('p', { class: 'soft' }, changesAnything(preview)
-        ? `You can undo the rewind. ${ROOM_NOTE}`
-        : 'A rewind to that time would change nothing.'),
-    ], [back, browse, changesAnything(preview) && submit('Rewind')], start);
+        ? [t('You can undo the rewind.'), ROOM_NOTE].join(' ')
+        : t('A rewind to that time would change nothing.')),
+    ], [back, browse, changesAnything(preview) && submit(t('Rewind'))], start);
   });
 
   dialog.show(steps.element);

@@ -3,6 +3,7 @@
 import { el } from '../../shared/dom.js';
 import { dayAndTime, sentence } from '../../shared/format.js';
 import { button, iconButton } from '../../shared/forms.js';
+import { t } from '../../shared/language.js';
 import { followRewind, lastRewind, rewindNotice, skippedLine } from '../../shared/rewind/progress.js';
 import { toast } from '../../shared/toast.js';
 import { account, titleOf } from '../account.js';
@@ -33,14 +34,14 @@ export function resumeRewind() {
 /** Shows a rewind until it has finished. If the page is then still at the address `startedOn`, it opens the folder. */
 export async function showRewind(Space, first, { isUndo = false, startedOn = null } = {}) {
   const folder = { Space, Path: isReadable(Space) ? await plainPath(Space, first.NewPath) : '' };
-  const name = isReadable(Space) || first.NewPath === '' ? `“${titleOf(folder)}”` : 'an encrypted folder';
-  const [running, done] = isUndo ? ['Undoing the rewind…', 'The rewind is undone.'] : textsOf(first, name);
+  const name = isReadable(Space) || first.NewPath === '' ? titleOf(folder) : null;
+  const [running, done] = isUndo ? [t('Undoing the rewind…'), t('The rewind is undone.')] : textsOf(first, name);
   const { lines, finished, stop } = followRewind(Space, first);
   hide();
   stopPolling = stop;
   sessionStorage.setItem(storageKey(), Space);
   if (!first.IsFinished) {
-    show([el('b', {}, running), ...lines, el('small', {}, 'You may close this page.')]);
+    show([el('b', {}, running), ...lines, el('small', {}, t('You may close this page.'))]);
   }
   finished.then(async (status) => {
     if (startedOn === currentAddress().hash) {
@@ -51,10 +52,21 @@ export async function showRewind(Space, first, { isUndo = false, startedOn = nul
   });
 }
 
-/** What the notice says while a rewind runs, and afterwards. */
-const textsOf = ({ By, Moment }, name) => (By
-  ? [`Undoing changes in ${name}…`, `Changes in ${name} were undone.`]
-  : [`Rewinding ${name} to ${dayAndTime(Moment)}…`, sentence(`${name} was rewound to ${dayAndTime(Moment)}`)]);
+/** What the notice says while a rewind runs, and afterwards. `name` is null if it is encrypted. */
+function textsOf({ By, Moment }, name) {
+  const time = dayAndTime(Moment);
+  if (name === null) {
+    return By
+      ? [t('Undoing changes in an encrypted folder…'), t('Changes in an encrypted folder were undone.')]
+      : [
+        t('Rewinding an encrypted folder to {time}…', { time }),
+        t('An encrypted folder was rewound to {time}.', { time }),
+      ];
+  }
+  return By
+    ? [t('Undoing changes in “{name}”…', { name }), t('Changes in “{name}” were undone.', { name })]
+    : [t('Rewinding “{name}” to {time}…', { name, time }), t('“{name}” was rewound to {time}.', { name, time })];
+}
 
 function showResult(Space, status, text, isUndo) {
   const { Id, By, Path, UndoTo } = status;
@@ -62,14 +74,14 @@ function showResult(Space, status, text, isUndo) {
     currentTarget.disabled = true;
     await startRewind({ Space, Path }, { rewind: UndoTo, ...By && { by: Id } }, true).catch((failure) =>
       toast(
-        `The rewind could not be undone. ${sentence(failure.message)}`,
+        [t('The rewind could not be undone.'), sentence(failure.message)].join(' '),
         { stays: true },
       )
     );
     currentTarget.disabled = false;
   };
-  show([el('b', {}, text), skippedLine(status)], !isUndo && button('Undo', undo, '', 'the rewind'),
-    iconButton('remove', 'Close', 'the result of the rewind', () => {
+  show([el('b', {}, text), skippedLine(status)], !isUndo && button(t('Undo'), undo, '', t('the rewind')),
+    iconButton('remove', t('Close'), t('the result of the rewind'), () => {
       hide();
       document.getElementById('main').focus({ preventScroll: true });
     }));

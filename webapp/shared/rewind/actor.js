@@ -3,6 +3,7 @@
 import { browserName } from '../devices.js';
 import { displayName } from '../display-names.js';
 import { drive, send } from '../http.js';
+import { t } from '../language.js';
 
 /** @type {Record<string, import('../icons.js').IconName>} */
 const ICONS = { person: 'people', device: 'screen', key: 'key', browser: 'screen', link: 'link' };
@@ -14,14 +15,14 @@ export const loadActor = (id, day = null) =>
 
 export const actorIcon = ({ Kind }) => ICONS[Kind] ?? 'clock';
 
-/** Names an actor within a sentence, such as “Office laptop” or Firefox on Linux. */
+/** Returns a label for an actor, such as “Office laptop” or Firefox on Linux. */
 export function actorName({ Kind, Name }) {
   return {
     person: displayName(Name),
     browser: Name !== null && browserName(Name),
-    link: Name ? `the link to “${Name.replace(/\/$/, '')}”` : 'a link',
-    ended: 'a device, key or link that has ended',
-  }[Kind] ?? `“${Name}”`;
+    link: Name ? t('Link to “{name}”', { name: Name.replace(/\/$/, '') }) : t('A link'),
+    ended: t('A device, key or link that has ended'),
+  }[Kind] ?? t('“{name}”', { name: Name });
 }
 
 /** Whether the actor has access that its owner or an administrator can end. */

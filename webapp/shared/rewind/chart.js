@@ -1,11 +1,13 @@
 // The chart of a folder's changes by the day, in the local time zone. It is a group of radio buttons.
 
 import { el } from '../dom.js';
-import { count, dayName, weekday } from '../format.js';
+import { dayName } from '../format.js';
+import { locale, t } from '../language.js';
 
 const FEWEST_DAYS = 14; // are shown, if the history reaches back so far
 const RECENT_DAYS = 7; // with changes, among which one is chosen at first
-const short = new Intl.NumberFormat('en', { notation: 'compact' });
+const short = new Intl.NumberFormat(locale, { notation: 'compact' });
+const weekday = new Intl.DateTimeFormat(locale, { weekday: 'short' });
 
 /** The start of the day that lies `offset` days after `at`. */
 export function startOfDay(at, offset = 0) {
@@ -23,8 +25,11 @@ export const sumOf = (bars) => ({
 
 /** For example "212 deleted, 40 changed". */
 export const describe = ({ Deleted, Changed }) =>
-  [Deleted > 0 && `${count(Deleted)} deleted`, Changed > 0 && `${count(Changed)} added or changed`].filter(Boolean)
-    .join(', ') || 'no changes';
+  [
+    Deleted > 0 && t('{count, plural, one {# deleted} other {# deleted}}', { count: Deleted }),
+    Changed > 0 && t('{count, plural, one {# added or changed} other {# added or changed}}', { count: Changed }),
+  ].filter(Boolean)
+    .join(', ') || t('no changes');
 
 /** Returns {start, Deleted, Changed} for each day up to today. There must be a bar. */
 export function daysOf({ Start, Bars }) {
@@ -63,15 +68,16 @@ export function chart(days, chosen, onChoose) {
         checked: day === chosen,
         disabled: totalOf(day) === 0,
         change: () => onChoose(day),
-      }), el('b', {}, day.Deleted > 0 && short.format(day.Deleted)), bar,
-      el('small', {}, weekday(day.start).slice(0, 3)), el('span', {}, day.start.getDate()));
+      }), el('b', {}, day.Deleted > 0 && short.format(day.Deleted)), bar, el('small', {}, weekday.format(day.start)),
+      el('span', {}, day.start.getDate()));
   };
-  return el('div', { class: 'days', role: 'radiogroup', 'aria-label': 'Day' }, el('div', {}, days.map(column)));
+  return el('div', { class: 'days', role: 'radiogroup', 'aria-label': t('Day') }, el('div', {}, days.map(column)));
 }
 
 export const legend = () =>
-  el('p', { class: 'day-legend', 'aria-hidden': 'true' }, el('span', {}, el('i', { class: 'is-deleted' }), 'Deleted'),
-    el('span', {}, el('i', { class: 'is-changed' }), 'Added or changed'));
+  el('p', { class: 'day-legend', 'aria-hidden': 'true' },
+    el('span', {}, el('i', { class: 'is-deleted' }), t('Deleted')),
+    el('span', {}, el('i', { class: 'is-changed' }), t('Added or changed')));
 
 const totalOf = ({ Deleted, Changed }) => Deleted + Changed;
 

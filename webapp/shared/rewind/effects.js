@@ -2,48 +2,71 @@
 
 import { isFolder } from '../shares.js';
 import { el } from '../dom.js';
-import { count, plural } from '../format.js';
 import { button, option } from '../forms.js';
 import { icon } from '../icons.js';
+import { rich, t } from '../language.js';
 
 const MAX_CHOSEN = 500; // ids that the server takes in `also`
 
-export const ROOM_NOTE = 'What it replaces is kept as long as your versions have room.';
+export const ROOM_NOTE = t('What it replaces is kept as long as your versions have room.');
 
-/** For each effect: its icon, and what happens to one item and to several. Those with a `warning` start open. */
+const b = (...text) => el('b', {}, text);
+
+/** For each effect: its icon, and what happens to a number of items. Those with a `warning` start open. */
 const EFFECTS = {
-  restore: { picture: 'restore', one: 'comes back', several: 'come back' },
-  revert: { picture: 'clock', one: 'gets its earlier content', several: 'get their earlier content' },
-  move: { picture: 'move', one: 'gets its earlier name or place', several: 'get their earlier name or place' },
+  restore: {
+    picture: 'restore',
+    title: (count) =>
+      rich('{count, plural, one {<b># item</b> comes back} other {<b># items</b> come back}}', { count, b }),
+  },
+  revert: {
+    picture: 'clock',
+    title: (count) =>
+      rich('{count, plural, one {<b># item</b> gets its earlier content} other {<b># items</b> get '
+        + 'their earlier content}}', { count, b }),
+  },
+  move: {
+    picture: 'move',
+    title: (count) =>
+      rich('{count, plural, one {<b># item</b> gets its earlier name or place} other {<b># items</b> '
+        + 'get their earlier name or place}}', { count, b }),
+  },
   trash: {
     picture: 'delete',
-    one: 'is newer and goes to the trash, with all that it contains',
-    several: 'are newer and go to the trash, with all that they contain',
+    title: (count) =>
+      rich('{count, plural, one {<b># item</b> is newer and goes to the trash, with all that it '
+        + 'contains} other {<b># items</b> are newer and go to the trash, with all that they contain}}', { count, b }),
   },
   lost: {
     picture: 'info',
-    one: 'cannot come back',
-    several: 'cannot come back',
-    warning: 'They were deleted for good, or the history had no room for them.',
+    title: (count) =>
+      rich('{count, plural, one {<b># item</b> cannot come back} other {<b># items</b> cannot come back}}', {
+        count,
+        b,
+      }),
+    warning: t('They were deleted for good, or the history had no room for them.'),
   },
   older: {
     picture: 'info',
-    one: 'gets an older version',
-    several: 'get an older version',
-    warning: 'The version from that time is gone, so the one before it comes back.',
+    title: (count) =>
+      rich('{count, plural, one {<b># item</b> gets an older version} other {<b># items</b> get an '
+        + 'older version}}', { count, b }),
+    warning: t('The version from that time is gone, so the one before it comes back.'),
   },
   shared: {
     picture: 'people',
-    one: 'returns to a shared place',
-    several: 'return to a shared place',
-    warning: 'People with a share or link will be able to open them.',
+    title: (count) =>
+      rich('{count, plural, one {<b># item</b> returns to a shared place} other {<b># items</b> return '
+        + 'to a shared place}}', { count, b }),
+    warning: t('People with a share or link will be able to open them.'),
   },
 };
 const KEPT = {
   picture: 'people',
-  one: 'was also changed by another person or device',
-  several: 'were also changed by another person or device',
-  warning: 'Their version stays. Tick the items that should go back all the same.',
+  title: (count) =>
+    rich('{count, plural, one {<b># item</b> was also changed by another person or device} other '
+      + '{<b># items</b> were also changed by another person or device}}', { count, b }),
+  warning: t('Their version stays. Tick the items that should go back all the same.'),
 };
 
 /** Whether the rewind of a preview would change anything. */
@@ -79,7 +102,7 @@ export const effectList = (folder, preview, loadPage) =>
 export function keptList(folder, preview, loadPage, onChoice) {
   const chosen = new Set();
   const boxes = new Map();
-  const all = option(`Select all ${count(preview.Counts.kept)}`, { type: 'checkbox', change: choose });
+  const all = option(t('Select all {count}', { count: preview.Counts.kept }), { type: 'checkbox', change: choose });
   const limit = el('p', { role: 'status' });
 
   function draw(box, id) {
@@ -89,7 +112,9 @@ export function keptList(folder, preview, loadPage, onChoice) {
 
   function choose() {
     boxes.forEach(draw);
-    limit.textContent = chosen.size >= MAX_CHOSEN ? `You can tick ${MAX_CHOSEN} items, or all of them.` : '';
+    limit.textContent = chosen.size >= MAX_CHOSEN
+      ? t('You can tick {count} items, or all of them.', { count: MAX_CHOSEN })
+      : '';
     onChoice(all.control.checked ? 'all' : [...chosen].join());
   }
 
@@ -110,33 +135,32 @@ export function keptList(folder, preview, loadPage, onChoice) {
   return el('div', { class: 'effects' }, details);
 }
 
-function section(effect, { picture, one, several, warning = null }, { Counts, Entries }, loadPage, lineOf) {
+function section(effect, { picture, title, warning = null }, { Counts, Entries }, loadPage, lineOf) {
   const total = Counts[effect];
-  const list = el('ul', { tabindex: 0, 'aria-label': `Items that ${several}` });
+  const heading = el('span', {}, title(total));
+  const list = el('ul', { tabindex: 0, 'aria-label': heading.textContent });
   let after = null;
   const append = (entries) => {
     after = entries.at(-1)?.StoredPath;
     list.append(...entries.map(lineOf));
     more.hidden = !after || list.childElementCount >= total;
   };
-  const more = button('Show more', async () => {
+  const more = button(t('Show more'), async () => {
     list.focus({ preventScroll: true });
     more.disabled = true;
     more.textContent = await loadPage({ only: effect, after })
-      .then((page) => append(page.Entries)).then(() => 'Show more', () => 'Not loaded. Try again');
+      .then((page) => append(page.Entries)).then(() => t('Show more'), () => t('Not loaded. Try again'));
     more.disabled = false;
   }, 'quiet');
   append(Entries.filter(({ Effect }) => Effect === effect));
   return el('details', { open: Boolean(warning), class: warning && 'is-warning' },
-    el('summary', {}, icon(picture),
-      el('span', {}, el('b', {}, plural(total, 'item')), ' ', total === 1 ? one : several)),
-    warning && el('p', {}, warning), list, more);
+    el('summary', {}, icon(picture), heading), warning && el('p', {}, warning), list, more);
 }
 
 const line = (entry, folder) =>
   el('li', {}, icon(isFolder(entry) ? 'folder' : 'file'),
     el('span', {}, shownPath(entry.Path, folder),
-      entry.From && el('small', {}, `now ${shownPath(entry.From, folder)}`)));
+      entry.From && el('small', {}, t('now {path}', { path: shownPath(entry.From, folder) }))));
 
 const shownPath = (path, folder) =>
   (path.startsWith(folder.Path) && path !== folder.Path ? path.slice(folder.Path.length) : path)

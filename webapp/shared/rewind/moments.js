@@ -4,6 +4,7 @@ import { el } from '../dom.js';
 import { dayName, exactTime, sentence, timeOfDay } from '../format.js';
 import { button, field, form, submit } from '../forms.js';
 import { icon } from '../icons.js';
+import { t } from '../language.js';
 import { chart, daysOf, describe, legend, likeliestDay, startOfDay, sumOf } from './chart.js';
 
 const LONGEST_PAUSE = 120_000; // ms between two changes of one burst
@@ -17,7 +18,7 @@ const MINUTE = 60_000; // ms
 export async function momentChooser(loadChart, onChoose) {
   const history = await loadChart();
   if (history.Bars.length === 0) {
-    return el('p', {}, 'The history has no changes that could go back.');
+    return el('p', {}, t('The history has no changes that could go back.'));
   }
   const days = daysOf(history);
   const title = el('h3', { 'aria-live': 'polite' });
@@ -35,8 +36,8 @@ export async function momentChooser(loadChart, onChoose) {
         el('span', { class: standsOut ? 'has-deleted' : 'soft' }, describe(changes))), icon('right'));
   const choices = (bursts) =>
     [
-      bursts.length > 1 && choice('Before all of these', sumOf(bursts)),
-      ...bursts.map((burst) => choice(`Before ${timeOfDay(burst.First)}`, burst, burst.Deleted > 0)),
+      bursts.length > 1 && choice(t('Before all of these'), sumOf(bursts)),
+      ...bursts.map((burst) => choice(t('Before {time}', { time: timeOfDay(burst.First) }), burst, burst.Deleted > 0)),
     ].filter(Boolean);
 
   async function showDay(day) {
@@ -46,17 +47,17 @@ export async function momentChooser(loadChart, onChoose) {
         failure,
       ) => [
         el('p', { class: 'error' }, sentence(failure.message)),
-        button('Try again', () => showDay(day), 'more'),
+        button(t('Try again'), () => showDay(day), 'more'),
       ]);
     if (wanted === day) {
-      title.textContent = `${dayName(day.start)}: go back to the moment…`;
+      title.textContent = t('{day}: go back to the moment…', { day: dayName(day.start) });
       list.replaceChildren(...content);
       list.scrollTop = 0;
     }
   }
 
   await showDay(likeliestDay(days));
-  return el('div', { class: 'stack' }, el('p', {}, 'When did things go wrong? You will see a preview first.'),
+  return el('div', { class: 'stack' }, el('p', {}, t('When did things go wrong? You will see a preview first.')),
     el('div', {}, chart(days, wanted, showDay), legend()), el('div', {}, title, list),
     exactField(history.Start, onChoose));
 }
@@ -80,15 +81,15 @@ const laterOf = (moment, start) => (new Date(moment) > new Date(start) ? moment 
 
 function exactField(start, onChoose) {
   const local = (at) => new Date(at - new Date(at).getTimezoneOffset() * MINUTE).toISOString().replace(/\..*/, '');
-  return el('details', {}, el('summary', {}, 'Enter an exact time'),
+  return el('details', {}, el('summary', {}, t('Enter an exact time')),
     form([
-      field('Date and time', {
+      field(t('Date and time'), {
         name: 'moment',
         type: 'datetime-local',
         step: 1,
         required: true,
         min: local(Date.parse(start) + SECOND),
         value: local(Date.now()),
-      }, `The history begins on ${exactTime(start)}.`),
-    ], [submit('Continue', '')], ({ moment }) => onChoose(new Date(moment).toISOString())));
+      }, t('The history begins on {time}.', { time: exactTime(start) })),
+    ], [submit(t('Continue'), '')], ({ moment }) => onChoose(new Date(moment).toISOString())));
 }

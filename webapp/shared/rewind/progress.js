@@ -1,9 +1,10 @@
 // The progress and the result of the rewind of one space.
 
 import { el } from '../dom.js';
-import { count, plural, sentence } from '../format.js';
+import { sentence } from '../format.js';
 import { send } from '../http.js';
 import { icon } from '../icons.js';
+import { t } from '../language.js';
 import { poll } from '../poll.js';
 import { urlOf } from '../shares.js';
 
@@ -17,7 +18,7 @@ export const lastRewind = (Space) => send('GET', `${urlOf({ Space, Path: '' })}?
  * and a promise of its last status, which does not settle after `stop`.
  */
 export function followRewind(Space, first) {
-  const bar = el('progress', { 'aria-label': 'Progress' });
+  const bar = el('progress', { 'aria-label': t('Progress') });
   const steps = el('small', { 'aria-live': 'off' });
   const trouble = el('small', { class: 'error', hidden: true });
   const { promise: finished, resolve } = Promise.withResolvers();
@@ -27,7 +28,10 @@ export function followRewind(Space, first) {
     // A space gets its next rewind only when the last one has finished.
     latest = status.Id === first.Id ? status : { ...latest, IsFinished: true };
     Object.assign(bar, { max: latest.Steps, value: latest.Done });
-    steps.textContent = `${count(latest.Done)} of ${plural(latest.Steps, 'step')}`;
+    steps.textContent = t('{done} of {count, plural, one {# step} other {# steps}}', {
+      done: latest.Done,
+      count: latest.Steps,
+    });
     if (latest.IsFinished) {
       stop();
       resolve(latest);
@@ -36,7 +40,7 @@ export function followRewind(Space, first) {
 
   const stop = poll(() => lastRewind(Space).then(update), INTERVAL, (failure) => {
     trouble.hidden = !failure;
-    trouble.textContent = failure && `The progress is not known. ${sentence(failure.message)}`;
+    trouble.textContent = failure && [t('The progress is not known.'), sentence(failure.message)].join(' ');
   });
   update(first);
   return { lines: [bar, steps, trouble], finished, stop };
@@ -44,7 +48,8 @@ export function followRewind(Space, first) {
 
 export const skippedLine = ({ Skipped }) =>
   Skipped > 0
-  && el('small', {}, `${plural(Skipped, 'step')} had to be left out, because files are locked or have changed.`);
+  && el('small', {}, t('{count, plural, one {# step} other {# steps}} had to be left out, because files are locked '
+    + 'or have changed.', { count: Skipped }));
 
 export const rewindNotice = (lines, ...buttons) =>
   el('div', { class: 'rewind-notice' }, icon('rewind'), el('div', {}, lines), buttons);

@@ -3,6 +3,7 @@
 import { el, find } from '../dom.js';
 import { sentence } from '../format.js';
 import { button } from '../forms.js';
+import { t } from '../language.js';
 import { momentChooser } from './moments.js';
 
 /**
@@ -20,7 +21,7 @@ export function rewindSteps(loadChart, preview) {
     element.replaceChildren(el('p', { class: 'soft', role: 'status' }, waiting));
     element.focus();
     const content = await build().catch((failure) =>
-      failureNote(failure, ...onFailure, button('Try again', () => showStep(waiting, build, ...onFailure)))
+      failureNote(failure, ...onFailure, button(t('Try again'), () => showStep(waiting, build, ...onFailure)))
     );
     if (step === latestStep) {
       replace(content);
@@ -33,11 +34,11 @@ export function rewindSteps(loadChart, preview) {
     find(element, ':checked, h3[tabindex]')?.focus();
   }
 
-  const back = () => button('Back', choose, 'quiet');
-  const showPreview = (moment) => showStep('Comparing with that time…', () => preview(moment, back()), back());
+  const back = () => button(t('Back'), choose, 'quiet');
+  const showPreview = (moment) => showStep(t('Comparing with that time…'), () => preview(moment, back()), back());
 
   function choose() {
-    showStep('Loading…', async () => {
+    showStep(t('Loading…'), async () => {
       chooser ??= await momentChooser(loadChart, showPreview);
       return chooser;
     });

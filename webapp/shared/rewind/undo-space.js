@@ -1,9 +1,10 @@
 // The parts of the undo's dialog that concern one space: its preview, and its progress.
 
 import { el } from '../dom.js';
-import { plural, sentence } from '../format.js';
+import { sentence } from '../format.js';
 import { button } from '../forms.js';
 import { send } from '../http.js';
+import { t } from '../language.js';
 import { isFolder, urlOf } from '../shares.js';
 import { changesAnything, effectList, keptList, withPlainPaths } from './effects.js';
 import { followRewind, rewindNotice, skippedLine } from './progress.js';
@@ -14,7 +15,7 @@ const PAGE = 100; // items of each effect
 const request = (method, { Space }, query) =>
   send(method, `${urlOf({ Space, Path: '' })}?${new URLSearchParams(Object.entries(query).filter(([, set]) => set))}`);
 
-const hiddenName = (Path) => (isFolder({ Path }) ? '(encrypted folder)/' : '(encrypted file)');
+const hiddenName = (Path) => (isFolder({ Path }) ? t('(encrypted folder)').concat('/') : t('(encrypted file)'));
 
 /**
  * The preview in a space, which is {Space, IsEncrypted, title, decrypt}. `query` is {rewind, by}. Returns {element,
@@ -46,7 +47,7 @@ export function spacePreview(space, query, onChange) {
     await loadPage().then(draw, (failure) => {
       shown = null;
       lastFailure = failure;
-      effects.replaceChildren(failureNote(failure, button('Try again', load, '', space.title)));
+      effects.replaceChildren(failureNote(failure, button(t('Try again'), load, '', space.title)));
     });
     isLoading = false;
     effects.ariaBusy = null;
@@ -67,15 +68,16 @@ export function spacePreview(space, query, onChange) {
       }));
     }
     effects.replaceChildren(effectList(top, preview, loadPage),
-      changesAnything(preview) ? '' : el('p', { class: 'soft' }, 'Nothing would change here.'));
+      changesAnything(preview) ? '' : el('p', { class: 'soft' }, t('Nothing would change here.')));
   }
 
   const hasWork = () => shown !== null && (changesAnything(shown) || also !== '');
   return {
     element: el('div', { class: 'undo-space', role: 'group', 'aria-label': space.title }, el('h4', {}, space.title),
       isHidden
-        && el('p', { class: 'soft' }, 'To read the names, unlock this space on the Files page, ',
-          'and start from its activity.'), kept, effects),
+        && el('p', { class: 'soft' },
+          t('To read the names, unlock these files on the Files page, and start from their activity.')), kept,
+      effects),
     load,
     hasWork,
     job: () => (hasWork() || lastFailure) && { space, query: { ...query, also }, failure: lastFailure },
@@ -100,14 +102,15 @@ export function spaceProgress({ space, query, failure = null }, onChange) {
 
   /** Resolves when the server has begun, or has refused. */
   async function start() {
-    show('waiting', [el('small', {}, 'Starting…')]);
+    show('waiting', [el('small', {}, t('Starting…'))]);
     onChange();
     await request('POST', space, query).then(follow, fail);
     onChange();
   }
 
   function fail({ message }) {
-    show('failed', [el('small', { class: 'error' }, sentence(message))], button('Try again', start, '', space.title));
+    show('failed', [el('small', { class: 'error' }, sentence(message))],
+      button(t('Try again'), start, '', space.title));
   }
 
   function follow(first) {
@@ -118,7 +121,10 @@ export function spaceProgress({ space, query, failure = null }, onChange) {
       const made = status.Steps - status.Skipped;
       result = made > 0 ? status : null;
       show('done', [
-        el('small', {}, made > 0 ? `Done: ${plural(made, 'step')}.` : 'Nothing was changed.'),
+        el('small', {},
+          made > 0
+            ? t('Done: {count, plural, one {# step} other {# steps}}.', { count: made })
+            : t('Nothing was changed.')),
         skippedLine(status),
       ]);
       onChange();
@@ -128,7 +134,7 @@ export function spaceProgress({ space, query, failure = null }, onChange) {
   if (failure) {
     fail(failure);
   } else {
-    show('waiting', [el('small', {}, 'Waiting…')]);
+    show('waiting', [el('small', {}, t('Waiting…'))]);
   }
   return {
     element,

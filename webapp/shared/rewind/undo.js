@@ -3,21 +3,26 @@
 
 import { displayName } from '../display-names.js';
 import { el } from '../dom.js';
-import { dayAndTime, sentence } from '../format.js';
+import { dayAndTime } from '../format.js';
 import { button, form, openDialog, submit } from '../forms.js';
 import { helpLink } from '../help.js';
 import { drive, send } from '../http.js';
 import { iconTile } from '../icons.js';
+import { rich, t } from '../language.js';
 import { actorIcon, actorName, disconnecter, isConnected, loadActor } from './actor.js';
 import { ROOM_NOTE } from './effects.js';
 import { rewindSteps } from './steps.js';
 import { spacePreview, spaceProgress } from './undo-space.js';
 
-const UNDO = { running: 'Undoing the changes…', done: 'The changes are undone', failed: 'Not everything is undone' };
+const UNDO = {
+  running: t('Undoing the changes…'),
+  done: t('The changes are undone'),
+  failed: t('Not everything is undone'),
+};
 const TAKING_BACK = {
-  running: 'Taking the undo back…',
-  done: 'The undo is taken back',
-  failed: 'Not everything is taken back',
+  running: t('Taking the undo back…'),
+  done: t('The undo is taken back'),
+  failed: t('Not everything is taken back'),
 };
 
 /**
@@ -34,7 +39,7 @@ const TAKING_BACK = {
  * @param {UndoRequest} request
  */
 export function openUndo({ actor: id, since = null, disconnect = false, name = null, decrypter = () => false }) {
-  const dialog = openDialog('Undo changes');
+  const dialog = openDialog(t('Undo changes'));
   const who = el('div', { class: 'undo-actor', hidden: true });
   const steps = rewindSteps(load, preview);
   let session = null;
@@ -42,19 +47,19 @@ export function openUndo({ actor: id, since = null, disconnect = false, name = n
   async function load(day) {
     session ??= await send('GET', drive('session'));
     const actor = await loadActor(id, day);
-    const title = name ?? (actor.Kind === 'person' ? actorName(actor) : sentence(actorName(actor)).slice(0, -1));
+    const title = el('b', {}, el('bdi', {}, name ?? actorName(actor)));
     const isOthers = actor.Kind !== 'person' && actor.Account !== null && actor.Account !== session.Account;
     who.hidden = false;
     who.replaceChildren(iconTile(actorIcon(actor)),
-      el('p', {}, el('b', {}, el('bdi', {}, title)), isOthers && ` of ${displayName(actor.Account)}`,
-        el('small', {}, 'Only these changes go back. The work of others stays.')));
+      el('p', {}, isOthers ? rich('{device} of {owner}', { device: title, owner: displayName(actor.Account) }) : title,
+        el('small', {}, t('Only these changes go back. The work of others stays.'))));
     return actor;
   }
 
   const spacesOf = ({ Spaces }, moment) =>
     Spaces.filter(({ Last }) => Date.parse(Last) >= Date.parse(moment)).map((space) => ({
       ...space,
-      title: space.Space === session.Account ? 'My files' : space.DisplayName,
+      title: space.Space === session.Account ? t('My files') : space.DisplayName,
       decrypt: decrypter(space.Space),
     }));
 
@@ -63,7 +68,7 @@ export function openUndo({ actor: id, since = null, disconnect = false, name = n
     const query = { rewind: moment, by: actor.Id };
     const wantsEnd = disconnect && isConnected(actor);
     const end = wantsEnd && await disconnecter(actor, session);
-    const confirm = submit(end ? 'Disconnect and undo' : 'Undo changes');
+    const confirm = submit(end ? t('Disconnect and undo') : t('Undo changes'));
     const note = el('p', { class: 'soft' });
     const spaces = spacesOf(actor, moment);
     const parts = spaces.map((space) => spacePreview(space, query, update));
@@ -72,7 +77,9 @@ export function openUndo({ actor: id, since = null, disconnect = false, name = n
       const hasWork = parts.some((part) => part.hasWork());
       confirm.hidden = !hasWork && !end;
       note.hidden = !hasWork && parts.length > 0;
-      note.textContent = hasWork ? `You can take this undo back. ${ROOM_NOTE}` : 'There are no changes to undo.';
+      note.textContent = hasWork
+        ? [t('You can take this undo back.'), ROOM_NOTE].join(' ')
+        : t('There are no changes to undo.');
     }
 
     async function start() {
@@ -93,9 +100,9 @@ export function openUndo({ actor: id, since = null, disconnect = false, name = n
     }
     update();
     return form([
-      el('h3', { tabindex: -1 }, `Changes since ${dayAndTime(moment)}`),
+      el('h3', { tabindex: -1 }, t('Changes since {time}', { time: dayAndTime(moment) })),
       ...parts.map((part) => part.element),
-      end && el('p', {}, 'It loses its access first, so that it cannot change anything again.'),
+      end && el('p', {}, t('It loses its access first, so that it cannot change anything again.')),
       wantsEnd && !end && el('p', {}, cannotDisconnect(actor, session)),
       note,
     ], [back, confirm], start);
@@ -107,14 +114,14 @@ export function openUndo({ actor: id, since = null, disconnect = false, name = n
     const note = el('p', { class: 'soft' });
     const parts = jobs.map((job) => spaceProgress(job, update));
     const reversed = () => parts.map((part) => part.reverse()).filter(Boolean);
-    const undo = button('Undo', () => run(reversed(), TAKING_BACK), '', 'take this undo back');
-    const close = button('Done', dialog.close, 'primary');
+    const undo = button(t('Undo'), () => run(reversed(), TAKING_BACK), '', t('take this undo back'));
+    const close = button(t('Done'), dialog.close, 'primary');
 
     function update() {
       const has = (state) => parts.some((part) => part.state() === state);
       const isOver = !has('waiting') && !has('running');
       heading.textContent = isOver ? texts[has('failed') ? 'failed' : 'done'] : texts.running;
-      note.textContent = has('waiting') ? 'Keep this page open.' : 'You may close this page.';
+      note.textContent = has('waiting') ? t('Keep this page open.') : t('You may close this page.');
       note.hidden = isOver;
       close.hidden = !isOver;
       undo.hidden = !isOver || texts === TAKING_BACK || reversed().length === 0;
@@ -143,16 +150,20 @@ export function openUndo({ actor: id, since = null, disconnect = false, name = n
 
 function cannotDisconnect({ Account }, session) {
   if (Account === session.Account) {
-    return 'This is the browser that you are using, so it stays signed in.';
+    return t('This is the browser that you are using, so it stays signed in.');
   }
-  const owner = Account === null ? '' : `${displayName(Account)} or `;
-  return `It stays connected, and can change files again. Ask ${owner}an administrator to disconnect it.`;
+  return Account === null
+    ? t('It stays connected, and can change files again. Ask an administrator to disconnect it.')
+    : t('It stays connected, and can change files again. Ask {name} or an administrator to disconnect it.', {
+      name: displayName(Account),
+    });
 }
 
 const disconnectedNote = ({ Kind }) =>
-  el('p', {}, el('b', {}, 'It is disconnected. '),
+  el('p', {}, el('b', {}, t('It is disconnected.')), ' ',
     Kind !== 'browser' && [
-      'A computer that synced with it keeps its damaged files. Clean that computer, remove the account from its '
-      + 'sync app, and add it again with a new, empty folder. ',
-      helpLink('docs/use/undo.html#clean-the-infected-computer', 'Read how'),
+      t('A computer that synced with it keeps its damaged files. Clean that computer, remove the '
+        + 'account from its sync app, and add it again with a new, empty folder.'),
+      ' ',
+      helpLink('docs/use/undo.html#clean-the-infected-computer', t('Read how')),
     ]);
