@@ -1,6 +1,9 @@
 // Requests to the API. The session's cookie identifies the caller, and its CSRF token proves that the request comes
 // from this page.
 
+import { t } from './language.js';
+import { explain } from './problems.js';
+
 // A placeholder token: any token suppresses the Basic challenge, and with it the browser's password dialog.
 const SIGNED_OUT = 'none';
 const GATEWAY_ERRORS = [502, 504];
@@ -17,11 +20,13 @@ let prepare = null;
 export class HttpError extends Error {
   /**
    * @param {number} status
-   * @param {string} detail
+   * @param {string} message
+   * @param {string} [type] of the server's problem, such as `urn:apidrive:problem:file-locked`
    */
-  constructor(status, detail) {
-    super(detail);
+  constructor(status, message, type) {
+    super(message);
     this.status = status;
+    this.type = type;
   }
 }
 
@@ -29,7 +34,7 @@ export class HttpError extends Error {
 export class DriveUnavailable extends HttpError {
   /** @param {string} [detail] */
   constructor(detail) {
-    super(503, 'The drive is unavailable at the moment.');
+    super(503, t('The drive is unavailable at the moment.'), NO_DIRECTORY);
     this.detail = detail;
   }
 }
@@ -120,7 +125,7 @@ export async function exchange(method, url, body) {
   return answer;
 }
 
-export const unreachable = () => new HttpError(0, 'The server cannot be reached.');
+export const unreachable = () => new HttpError(0, t('The server cannot be reached.'));
 
 /**
  * The HttpError for an answer with this status and body.
@@ -128,21 +133,25 @@ export const unreachable = () => new HttpError(0, 'The server cannot be reached.
  * @param {string} body
  */
 export function httpError(status, body) {
-  const plain = GATEWAY_ERRORS.includes(status) ? unreachable().message : `The server answered ${status}.`;
+  const problem = parseProblem(body);
+  if (!problem) {
+    const isGateway = GATEWAY_ERRORS.includes(status);
+    return new HttpError(status, isGateway ? unreachable().message : t('The server answered {status}.', { status }));
+  }
+  if (problem.type === NO_DIRECTORY) {
+    return new DriveUnavailable(problem.detail);
+  }
+  const kinds = { [OBJECT_LOCKED]: ObjectLocked, [SIGN_IN_AGAIN]: SignInNeeded, [SECOND_FACTOR]: CodeNeeded };
+  return new (kinds[problem.type] ?? HttpError)(status, explain(problem), problem.type);
+}
+
+/** Returns null for the answer of a proxy. */
+function parseProblem(body) {
   try {
-    const { type, detail } = JSON.parse(body);
-    if (type === OBJECT_LOCKED) {
-      return new ObjectLocked(status, detail);
-    }
-    if (type === SIGN_IN_AGAIN) {
-      return new SignInNeeded(status, detail);
-    }
-    if (type === SECOND_FACTOR) {
-      return new CodeNeeded(status, detail);
-    }
-    return type === NO_DIRECTORY ? new DriveUnavailable(detail) : new HttpError(status, detail ?? plain);
+    const problem = JSON.parse(body);
+    return problem.type && problem.detail ? problem : null;
   } catch {
-    return new HttpError(status, plain); // a proxy answered
+    return null;
   }
 }
 
@@ -153,5 +162,5 @@ export function httpError(status, body) {
  */
 export const withMessages = (messages) => (failure) => {
   const message = messages[failure.status];
-  throw message ? new HttpError(failure.status, message) : failure;
+  throw message ? new HttpError(failure.status, message, failure.type) : failure;
 };

@@ -1,7 +1,7 @@
 // The requests of a resumable upload (tus 1.0), and their errors.
 
 import { Failure, OverQuota, SignedOut } from './failure.js';
-import { csrfHeader } from '../http.js';
+import { csrfHeader, httpError } from '../http.js';
 import { secretHeader } from './secret.js';
 
 const IDLE_TIMEOUT_MS = 60_000; // ms without progress or a response until a request is aborted
@@ -126,7 +126,7 @@ function parseResponse(request, url, isPart) {
   }
   const isOurs = (field('Content-Type') ?? '').includes('problem+json');
   const reason = isOurs && request.responseText
-    ? JSON.parse(request.responseText).detail
+    ? httpError(status, request.responseText).message
     : request.statusText || 'no reason given';
   if (status === 401) {
     throw new SignedOut();

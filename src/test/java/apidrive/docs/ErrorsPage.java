@@ -27,6 +27,9 @@ final class ErrorsPage {
             Let your program look at `type`, which never changes, and show `detail` to people. `Message` repeats
             `detail` for older clients. `Help` leads to the section of this page that says what to do.
 
+            Some errors that a person can correct also have a `Reason`, such as `password-too-common`, and values for
+            it in `Limit`, `Name`, `Person` or `Time`. The pages translate an error by its reason, or else by its type.
+
             This page is generated from the list of errors in the code, `Problem.java`.
             """;
 

@@ -114,7 +114,8 @@ public final class SignInResource {
     @Consumes(Format.JSON_TYPE)
     public Response register(Document body, @Context HttpServletRequest request) {
         if (!authenticator.policy().isRegistrationOpen()) {
-            throw FORBIDDEN.because("you need an invitation to create an account here; ask an administrator");
+            throw FORBIDDEN.because("you need an invitation to create an account here; ask an administrator")
+                    .withReason("invitation-needed");
         }
         Fields fields = new Fields(body);
         Accounts.Draft draft = Accounts.Draft.person(fields.required("Name"), fields.text("DisplayName"),

@@ -24,10 +24,10 @@ public final class FileName {
     /** Throws MALFORMED if the drive cannot store this name. It may be empty, as in the S3 key {@code a//b}. */
     public static void require(String name) {
         if (isDots(name)) {
-            throw MALFORMED.because("'" + name + "' cannot be the name of a file or folder");
+            throw MALFORMED.because("'" + name + "' cannot be the name of a file or folder").withReason("file-name");
         }
         if (bytes(name) > MAX_BYTES) {
-            throw MALFORMED.because("a name has at most " + MAX_BYTES + " bytes");
+            throw MALFORMED.because("a name has at most " + MAX_BYTES + " bytes").withReason("path-too-long");
         }
         requireCharacters(name);
     }

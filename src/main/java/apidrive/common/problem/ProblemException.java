@@ -45,6 +45,19 @@ public final class ProblemException extends RuntimeException {
         return this;
     }
 
+    /**
+     * Adds the member {@code Reason}, which tells apart the causes of one problem that a person can correct. The pages
+     * translate it in {@code shared/problems.js}. Returns this.
+     */
+    public ProblemException withReason(String reason) {
+        return withMember("Reason", reason);
+    }
+
+    /** Adds the members {@code Reason} and {@code Limit}, the number that the reason is about. Returns this. */
+    public ProblemException withReason(String reason, long limit) {
+        return withReason(reason).withMember("Limit", limit);
+    }
+
     /** Further members of the problem document, in the order added. */
     public Map<String, Object> members() {
         return Collections.unmodifiableMap(members);

@@ -129,12 +129,13 @@ public final class CloudHttp implements AutoCloseable {
      */
     public URI requireAllowed(String text) {
         URI url = CloudRequest.parseUrl(text).orElseThrow(() ->
-                MALFORMED.because("the URL must look like https://example.org/path, without a user name"));
+                MALFORMED.because("the URL must look like https://example.org/path, without a user name")
+                        .withReason("url"));
         try {
             resolve(url.getHost());
             requireTls(url);
         } catch (ProblemException e) {
-            throw MALFORMED.because(e.detail(), e);
+            throw MALFORMED.because(e.detail(), e).withReason("url-refused");
         }
         return url;
     }

@@ -36,14 +36,16 @@ public record Account(UUID id, String name, String displayName, boolean isGroup,
 
     /** Returns an e-mail address in lower case, as it is stored. Throws MALFORMED. */
     public static String requireEmail(String text) {
-        return parseEmail(text).orElseThrow(() -> MALFORMED.because("an e-mail address looks like ada@example.org"));
+        return parseEmail(text).orElseThrow(() -> MALFORMED.because("an e-mail address looks like ada@example.org")
+                .withReason("email-address"));
     }
 
     /** Returns a display name, or the name of a credential, without spaces around it. Throws MALFORMED. */
     public static String label(String text) {
         String label = text.strip();
         if (label.isEmpty() || label.length() > MAX_LABEL || label.chars().anyMatch(Character::isISOControl)) {
-            throw MALFORMED.because("a name must have 1 to " + MAX_LABEL + " characters, and no control characters");
+            throw MALFORMED.because("a name must have 1 to " + MAX_LABEL + " characters, and no control characters")
+                    .withReason("text-length", MAX_LABEL);
         }
         return label;
     }

@@ -60,7 +60,7 @@ public record RecentSignIn(Database database) {
     public void renew(UUID session, Identity proof) {
         if (database.update(RENEW, proof.requireSession(), session) == 0) {
             throw FORBIDDEN.because("you have signed in as " + proof.name()
-                    + ", but this page is open for another account");
+                    + ", but this page is open for another account").withReason("other-account");
         }
     }
 }

@@ -28,7 +28,7 @@ public record FilePath(String space, List<String> keys) {
     /** Throws MALFORMED if the path has too many segments or bytes. */
     public FilePath {
         if (keys.size() > MAX_NAMES) {
-            throw MALFORMED.because("a path has at most " + MAX_NAMES + " names");
+            throw MALFORMED.because("a path has at most " + MAX_NAMES + " names").withReason("path-too-long");
         }
         if (isTooLong(keys)) {
             throw tooLong("the path is too long", keys);
@@ -62,7 +62,7 @@ public record FilePath(String space, List<String> keys) {
         boolean isEncrypted = keys.stream().anyMatch(key -> EncryptedForm.NAME.matcher(key).lookingAt());
         return MALFORMED.because(reason + ": a name and the names of all folders above it have at most " + MAX_BYTES
                 + " bytes together" + (isEncrypted ? ", after encryption has added a third and about 60 bytes to each"
-                : "") + "; use shorter names or fewer folders");
+                : "") + "; use shorter names or fewer folders").withReason("path-too-long");
     }
 
     /** Whether a space has no owner. Its bytes are not encrypted, so clients can also read them by their hashes. */

@@ -122,7 +122,8 @@ public record MountChanges(Database database, Caller caller) {
         if (!to.space().equals(mount.folder().space())) {
             throw FORBIDDEN.because(mount.isPersonal()
                     ? "'" + mount.name() + "' is not yours, so it can only be moved among your own folders"
-                    : "'" + mount.name() + "' is a restricted folder, so it can only be moved within its group");
+                    : "'" + mount.name() + "' is a restricted folder, so it can only be moved within its group")
+                    .withReason("not-movable");
         }
     }
 

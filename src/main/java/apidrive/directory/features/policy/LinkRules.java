@@ -49,7 +49,8 @@ public record LinkRules(boolean needsPassword, Optional<Integer> maxDays, Option
 
     public void checkPassword(boolean hasPassword) {
         if (needsPassword && !hasPassword) {
-            throw FORBIDDEN.because("the administrator demands a password for each link");
+            throw FORBIDDEN.because("the administrator demands a password for each link")
+                    .withReason("link-needs-password");
         }
     }
 
@@ -61,7 +62,7 @@ public record LinkRules(boolean needsPassword, Optional<Integer> maxDays, Option
         Instant latest = latest(now).orElseThrow();
         if (end.isEmpty() || end.get().isAfter(latest.plus(ROUNDING))) {
             throw FORBIDDEN.because("the administrator demands that each link ends within " + maxDays.get()
-                    + (maxDays.get() == 1 ? " day" : " days"));
+                    + (maxDays.get() == 1 ? " day" : " days")).withReason("link-ends-too-late", maxDays.get());
         }
         return end.get().isAfter(latest) ? Optional.of(latest) : end;
     }

@@ -104,7 +104,8 @@ public final class ShareUpdates {
         Sql.first(connection, LOCK, _ -> true, share.id(), found.space());
         Share old = current(connection, found, share.id());
         if (!mayShare || !ShareAccess.read(connection, caller).mayChange(old)) {
-            throw FORBIDDEN.because("only its creator or a manager can change a share; delete it and share again");
+            throw FORBIDDEN.because("only its creator or a manager can change a share; delete it and share again")
+                    .withReason("share-of-other");
         }
         Rights rights = hashed.rights().orElse(old.rights());
         Optional<String> password = hashed.password().orElse(old.link().flatMap(Share.Link::passwordHash));
@@ -148,7 +149,8 @@ public final class ShareUpdates {
         Optional<Integer> limit = update.maxDownloads().orElse(old.link().flatMap(Share.Link::maxDownloads));
         long downloads = old.link().map(Share.Link::downloads).orElse(0L);
         if (limit.isPresent() && limit.get() < downloads) {
-            throw MALFORMED.because("the limit cannot be lower than the " + downloads + " downloads so far");
+            throw MALFORMED.because("the limit cannot be lower than the " + downloads + " downloads so far")
+                    .withReason("download-limit-too-low", downloads);
         }
         return limit;
     }

@@ -270,7 +270,8 @@ public final class Shares {
             throw Roles.refusal(GroupRole.EDITOR, "share what is in it");
         }
         if (subject.equals(owner)) {
-            throw MALFORMED.because("this space belongs to that person or group already");
+            throw MALFORMED.because("this space belongs to that person or group already")
+                    .withReason("shared-with-owner");
         }
         Optional<Instant> end = link.isEmpty() ? grant.endsAt() : LinkRules.read(connection)
                 .admit(link.get().passwordHash().isPresent(), grant.endsAt(), change.now());
@@ -289,7 +290,8 @@ public final class Shares {
                 caller.actor());
         Share share = Sql.first(connection, BY_ID, Share::of, id).orElseThrow();
         if (share.state() == ShareState.FORBIDDEN) {
-            throw FORBIDDEN.because("the administrator does not allow you to make links; share with people or groups");
+            throw FORBIDDEN.because("the administrator does not allow you to make links; share with people or groups")
+                    .withReason("links-not-allowed");
         }
         change.log(Event.of(Action.SHARE, EntryPath.of(found)).withDetail(recipientAndRights(share)));
         return share;
@@ -300,7 +302,7 @@ public final class Shares {
         if (Sql.exists(connection, TOO_MANY, connection.createArrayOf("text", subjects.toArray()), space,
                 MAX_PER_RECIPIENT)) {
             throw QUOTA_EXCEEDED.because("this recipient has " + MAX_PER_RECIPIENT + " shares from this space "
-                    + "already; share a folder instead, or end some shares");
+                    + "already; share a folder instead, or end some shares").withReason("too-many", MAX_PER_RECIPIENT);
         }
     }
 

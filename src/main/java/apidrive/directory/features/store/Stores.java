@@ -74,7 +74,7 @@ public final class Stores implements StoreSecrets {
         public Draft {
             if (!NAME.matcher(name).matches() || !zone.isEmpty() && !NAME.matcher(zone).matches()) {
                 throw MALFORMED.because("a name or zone has 1 to 64 letters, digits, spaces and . _ @ + - ' ( ) , &, "
-                        + "and begins with a letter or digit");
+                        + "and begins with a letter or digit").withReason("store-name");
             }
         }
 
@@ -202,7 +202,8 @@ public final class Stores implements StoreSecrets {
         Optional<Integer> owner = ownerOfNew(connection, space, caller);
         caller.actor().lockAccount(connection);  // so that its concurrent requests count each other
         if (StoreRows.ownedBy(connection, owner).size() >= MAX_PER_SPACE) {
-            throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores");
+            throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores")
+                    .withReason("too-many", MAX_PER_SPACE);
         }
         StoreAddress address = draft.address();
         if (Sql.run(connection, INSERT, address.id(), owner.orElse(null), draft.name(), address.kind().text(),
@@ -239,7 +240,7 @@ public final class Stores implements StoreSecrets {
         Optional<Integer> owner = owner(connection, space, caller.requireSignIn());
         if (!mayAdd(caller)) {
             throw FORBIDDEN.because("only administrators add storage to this drive; ask one to add it for you, or to "
-                    + "allow it on the admin page");
+                    + "allow it on the admin page").withReason("administrators-only");
         }
         RecentSignIn.require(connection, caller.actor());
         return owner;

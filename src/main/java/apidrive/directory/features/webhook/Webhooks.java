@@ -77,7 +77,7 @@ public final class Webhooks {
         database.autocommit(connection -> space(connection, space, caller));
         if (!mayAdd(caller)) {
             throw FORBIDDEN.because("only administrators add webhooks to this drive; ask one to add it for you, or to "
-                    + "allow it on the admin page");
+                    + "allow it on the admin page").withReason("administrators-only");
         }
     }
 
@@ -89,7 +89,8 @@ public final class Webhooks {
         FilePath folder = draft.folder();
         requireMayAdd(folder.space(), caller);
         if (draft.url().toString().length() > MAX_URL_LENGTH) {
-            throw MALFORMED.because("the URL of a webhook has at most " + MAX_URL_LENGTH + " characters");
+            throw MALFORMED.because("the URL of a webhook has at most " + MAX_URL_LENGTH + " characters")
+                    .withReason("text-length", MAX_URL_LENGTH);
         }
         Fold.catchUp(database, folder.space());
         return directory.change(Action.CONFIGURE, folder, caller, change -> {
@@ -102,7 +103,7 @@ public final class Webhooks {
             if (Sql.run(connection, INSERT, id, folder.toString(), draft.url().toString(), draft.encryptedSecret(),
                     EventFilter.json(draft.filters()), change.now(), space) == 0) {
                 throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " webhooks, and the drive "
-                        + MAX_IN_ALL);
+                        + MAX_IN_ALL).withReason("too-many", MAX_PER_SPACE);
             }
             Origins.record(connection, new Origins.Target(OriginKind.WEBHOOK, id, Optional.of(space)), caller.actor());
             Webhook created = Sql.first(connection, FIND, Webhook::of, space, id).orElseThrow();

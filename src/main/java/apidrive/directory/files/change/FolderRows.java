@@ -66,7 +66,7 @@ public final class FolderRows {
                 && queryLong(connection, NOT_OWNED, folder.space(), folder.entry(),
                 folder.space(), folder.space(), caller.withoutLimit().subjects(connection)) != 0) {
             throw FORBIDDEN.because("the folder contains files or folders that are not yours, to which you do not "
-                    + "have the right 'delete'");
+                    + "have the right 'delete'").withReason("files-of-others");
         }
     }
 

@@ -36,7 +36,7 @@ public final class MoveOrCopy {
             FolderRows.requireRights(change.connection(), source, change.caller());
         }
         if (folder.entries().contains(source.entry())) {
-            throw MALFORMED.because("a folder cannot be moved into itself");
+            throw MALFORMED.because("a folder cannot be moved into itself").withReason("into-itself");
         }
         Optional<Renames.Holder> holder = Renames
                 .lockHolder(change.connection(), change.caller(), change.now(), folder, newPath.key(),

@@ -132,11 +132,12 @@ public final class Ledger {
             }
             if (row.getBoolean(2)) {
                 throw QUOTA_EXCEEDED.because("the unfinished uploads together are larger than the quota; discard some "
-                        + "on the account page, or wait until they have ended");
+                        + "on the account page, or wait until they have ended").withReason("unfinished-uploads");
             }
             if (row.getBoolean(3) && limits.hasMaxFiles()) {
                 throw QUOTA_EXCEEDED.because("the space has as many files, folders and versions as the drive allows; "
-                        + "delete some and empty the trash, or ask an administrator to raise the limit");
+                        + "delete some and empty the trash, or ask an administrator to raise the limit")
+                        .withReason("too-many-files");
             }
         }, limits.hasQuota() && !FilePath.isPublic(space) && changes.stream().anyMatch(bytes -> bytes > 0), space);
     }

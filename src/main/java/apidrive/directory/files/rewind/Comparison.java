@@ -193,7 +193,7 @@ record Comparison(Past past, Optional<Long> earlier, Optional<Long> present, Fou
         }
         return MALFORMED.because((obstacle.equals("loop") ? "this folder is now inside one that it contained then"
                 : "some paths would become too long, because this folder has moved since")
-                + "; rewind a folder above it");
+                + "; rewind a folder above it").withReason("folder-has-moved");
     }
 
     /** An SQL condition: whether some versions of a file differ in what a client gets. */

@@ -63,7 +63,7 @@ record Past(Connection connection, Found top, Instant moment) {
         Past past = atOrAfter(connection, managedTop(connection, space, caller), moment, now);
         if (moment.isBefore(past.moment())) {
             throw MALFORMED.because("the history of this space begins at " + Formats.utc(past.moment())
-                    + "; choose a later time");
+                    + "; choose a later time").withReason("before-history").withMember("Time", past.moment());
         }
         return past;
     }
@@ -76,7 +76,7 @@ record Past(Connection connection, Found top, Instant moment) {
     /** Returns the moment, or the start of the history if that is later. Checks no rights. Throws MALFORMED. */
     static Past atOrAfter(Connection connection, Found top, Instant moment, Instant now) throws SQLException {
         if (moment.isAfter(now.plus(MAX_CLOCK_LEAD))) {
-            throw MALFORMED.because("this time is in the future; it is now " + now);
+            throw MALFORMED.because("this time is in the future; it is now " + now).withReason("in-the-future");
         }
         Instant start = Sql.first(connection, START, row -> Instants.instant(row, 1), now, top.space()).orElseThrow();
         return new Past(connection, top, moment.isBefore(start) ? start : moment);

@@ -164,7 +164,9 @@ public final class LockRows {
         return FILE_LOCKED.because("'%s' has been locked by %s since %s%s; %s".formatted(lock.path().name(),
                 isOwn ? "you" : lock.holder().displayName(), MINUTE.format(lock.since()),
                 lock.isPersonal() ? "" : ", and is open in a program",
-                isOwn ? "close it there, or unlock it in the browser" : "ask them, or a manager, to unlock it"));
+                isOwn ? "close it there, or unlock it in the browser" : "ask them, or a manager, to unlock it"))
+                .withReason(isOwn ? "locked-by-you" : "locked-by-other").withMember("Name", lock.path().name())
+                .withMember("Person", lock.holder().displayName()).withMember("Time", lock.since());
     }
 
     /** Reads {@link #COLUMNS}. */

@@ -96,7 +96,8 @@ public final class AccountKeys {
             List<String> spaces = lockLastKeys(connection, account).stream().map(LastKey::space).toList();
             if (!spaces.isEmpty()) {
                 throw KEY_CONFLICT.because("only you have the key of " + String.join(", ", spaces)
-                        + "; let a member accept it, or empty the space and stop its encryption");
+                        + "; let a member accept it, or empty the space and stop its encryption")
+                        .withReason("last-key");
             }
             Origins.delete(connection, Origins.Target.of(OriginKind.ENCRYPTION_KEY, account));
             if (Sql.run(connection, DELETE, account) > 0) {

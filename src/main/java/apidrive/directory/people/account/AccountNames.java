@@ -57,7 +57,8 @@ public final class AccountNames {
     /** Returns a name in lower case, as it is stored. Throws MALFORMED. */
     static String require(String text) {
         return Account.parseName(text).orElseThrow(() -> MALFORMED.because("a name has 1 to 64 letters (a-z), digits, "
-                + "dots, hyphens, underscores, spaces or @, and begins with a letter or digit"));
+                + "dots, hyphens, underscores, spaces or @, and begins with a letter or digit")
+                .withReason("account-name"));
     }
 
     /** Throws NAME_TAKEN unless a name is free, and is no other e-mail address than {@code ownAddress}. */

@@ -187,10 +187,12 @@ public final class Accounts {
     /** Creates the account of a stranger, like {@link #create}. Throws FORBIDDEN unless registration is open. */
     public static Account register(Connection connection, Draft draft, String client) throws SQLException {
         if (Sql.first(connection, COUNT, row -> row.getLong(1)).orElseThrow() >= MAX_BY_REGISTRATION) {
-            throw FORBIDDEN.because("this drive has too many accounts; ask an administrator for an invitation");
+            throw FORBIDDEN.because("this drive has too many accounts; ask an administrator for an invitation")
+                    .withReason("invitation-needed");
         }
         if (CharMatcher.anyOf("@ ").matchesAnyOf(draft.name().strip())) {  // it could pass for another's address
-            throw MALFORMED.because("only an administrator can give a name with a space or @");
+            throw MALFORMED.because("only an administrator can give a name with a space or @")
+                    .withReason("account-name");
         }
         Account account = create(connection, draft, new Audit.Actor(Subjects.EVERYBODY, client));
         if (AccountNames.wasInUse(connection, account.name())) {  // others may still send files to its paths
@@ -346,7 +348,7 @@ public final class Accounts {
             throws SQLException {
         String email = typed.map(Account::requireEmail).orElse(null);
         if (Sql.exists(connection, BY_EMAIL, email) || Sql.exists(connection, IS_OTHER_NAME, email, account)) {
-            throw NAME_TAKEN.because("another account has this e-mail address");
+            throw NAME_TAKEN.because("another account has this e-mail address").withReason("email-taken");
         }
         Sql.run(connection, SET_EMAIL, email, account);
         Origins.replace(connection, Origins.Target.of(OriginKind.EMAIL, account), typed.isPresent(), actor);

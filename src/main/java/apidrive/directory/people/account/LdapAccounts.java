@@ -56,7 +56,7 @@ public final class LdapAccounts {
     public static void refuse(Connection connection, Account account) throws SQLException {
         if (includes(connection, account.id())) {
             throw FORBIDDEN.because("the password of '" + account.name() + "' is in the company's directory (LDAP); "
-                    + "change it there");
+                    + "change it there").withReason("password-elsewhere");
         }
     }
 

@@ -31,7 +31,8 @@ public record Application(UUID id, String owner, String name, Optional<String> h
         if (redirectUris.isEmpty() || redirectUris.size() > MAX_URIS
                 || !redirectUris.stream().allMatch(Application::isSafe)) {
             throw MALFORMED.because("an application has 1 to " + MAX_URIS + " redirect URIs without a fragment: "
-                    + "https, http on this computer, or a scheme such as org.example.app");
+                    + "https, http on this computer, or a scheme such as org.example.app")
+                    .withReason("redirect-uri", MAX_URIS);
         }
     }
 

@@ -57,7 +57,8 @@ public final class Applications {
         database.run(connection -> {
             UUID owner = Accounts.lock(connection, application.owner()).id();
             if (Sql.rows(connection, OF_OWNER, _ -> true, owner).size() >= MAX_PER_ACCOUNT) {
-                throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " applications; delete some");
+                throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " applications; delete some")
+                        .withReason("too-many", MAX_PER_ACCOUNT);
             }
             Audit.recordSuccess(connection, actor, "create-application", application.name());
             Sql.run(connection, INSERT, application.id(), owner, application.name(),

@@ -122,7 +122,8 @@ public final class Credentials {
         DirectoryRoom.read(connection).requireNotExhausted();
         lockSession(connection, session);
         if (Sql.rows(connection, OF_ACCOUNT, _ -> true, account).size() >= MAX_PER_ACCOUNT) {
-            throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " tokens, app passwords and keys; delete some");
+            throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " tokens, app passwords and keys; delete some")
+                    .withReason("too-many", MAX_PER_ACCOUNT);
         }
         // Credentials that have ended do not count above, so they must not pile up until the job deletes them.
         Sql.run(connection, DELETE_ENDED + " AND account = ?", account);

@@ -190,7 +190,8 @@ public final class Sessions {
             Device device) throws SQLException {
         Sql.run(connection, credential == null ? LOCK_ACCOUNT : LOCK_PASSWORD, account);
         if (Sql.first(connection, NEEDS_PROVIDER, row -> row.getBoolean(1), account).orElse(false)) {
-            throw FORBIDDEN.because("sign in with single sign-on; this drive accepts no other way for your account");
+            throw FORBIDDEN.because("sign in with single sign-on; this drive accepts no other way for your account")
+                    .withReason("sign-on-only");
         }
         return insert(connection, name, account, credential, device);
     }

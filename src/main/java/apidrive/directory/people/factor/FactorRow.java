@@ -79,7 +79,8 @@ record FactorRow(UUID account, String encryptedSecret, boolean isConfirmed, long
         if (lockedUntil.filter(now::isBefore).isPresent()) {
             Duration left = Duration.between(now, lockedUntil.get());
             throw LOCKED_OUT.because("there were too many wrong codes; use a recovery code, or try again in "
-                    + (left.minusNanos(1).toMinutes() + 1) + " min", left.plusSeconds(1));
+                    + (left.minusNanos(1).toMinutes() + 1) + " min", left.plusSeconds(1))
+                    .withReason("too-many-codes", left.minusNanos(1).toMinutes() + 1);
         }
     }
 }

@@ -69,15 +69,16 @@ public final class ProviderAccounts {
         if (!provider.groups().admits(person.groups())) {
             update(provider, person);
             throw FORBIDDEN.because("only members of the group '" + provider.groups().required().orElseThrow().name()
-                    + "' can use this drive; ask an administrator");
+                    + "' can use this drive; ask an administrator").withReason("not-in-required-group");
         }
         Renames.follow(database, provider, person, client);
         Account account = database.inTransaction(connection -> admit(connection,
                 ProviderRow.lockActive(connection, provider, person), person, client))
                 .orElseThrow(() -> FORBIDDEN.because("this drive may have an account for you already, or had one; ask "
-                        + "an administrator to link it to " + provider.name() + ", then sign in again"));
+                        + "an administrator to link it to " + provider.name() + ", then sign in again")
+                        .withReason("account-not-linked"));
         if (account.isDisabled()) {
-            throw FORBIDDEN.because("this account is disabled");
+            throw FORBIDDEN.because("this account is disabled").withReason("account-disabled");
         }
         return account;
     }

@@ -48,7 +48,7 @@ public final class ExternalSignIn {
     public static Sessions.Opened open(Connection connection, Account account, String provider, Sessions.Device device)
             throws SQLException {
         if (Sql.exists(connection, IS_LINKED, account.id())) {
-            throw FORBIDDEN.because("this account signs in with single sign-on");
+            throw FORBIDDEN.because("this account signs in with single sign-on").withReason("sign-on-only");
         }
         Audit.recordSuccess(connection, new Audit.Actor(account.name(), device.client()), "sign-in", "by " + provider);
         if (account.hasSecondFactor() || FactorRequirement.isUnmet(connection, account.id())) {

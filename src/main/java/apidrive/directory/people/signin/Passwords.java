@@ -76,7 +76,8 @@ public final class Passwords {
             Predicate<Account> hasSignedIn, Admission request) {
         return check.verify(typedName, password, device.client(), hasSignedIn, request)
                 .flatMap(verified -> open(verified, code, device))
-                .orElseThrow(() -> UNAUTHENTICATED.because("the name or the password is wrong"));
+                .orElseThrow(() -> UNAUTHENTICATED.because("the name or the password is wrong")
+                        .withReason("wrong-sign-in"));
     }
 
     private Optional<Sessions.Opened> open(PasswordCheck.Verified verified, Optional<String> code,
@@ -120,7 +121,7 @@ public final class Passwords {
     /** Throws FORBIDDEN unless this is the password of the client's account. */
     public void confirm(Identity identity, String password, String client) {
         if (!check.isOwn(identity, password, client)) {
-            throw FORBIDDEN.because("the current password is wrong");
+            throw FORBIDDEN.because("the current password is wrong").withReason("wrong-password");
         }
     }
 
@@ -237,11 +238,13 @@ public final class Passwords {
 
     private static void requireStrong(String password, String... names) {
         if (password.length() < MIN_LENGTH || password.length() > MAX_LENGTH) {
-            throw MALFORMED.because("a password has " + MIN_LENGTH + " to " + MAX_LENGTH + " characters");
+            throw MALFORMED.because("a password has " + MIN_LENGTH + " to " + MAX_LENGTH + " characters")
+                    .withReason("password-length", MIN_LENGTH);
         }
         List<String> known = List.of(("apidrive " + String.join(" ", names)).split(" ", MAX_KNOWN_WORDS));
         if (CommonPasswords.includes(PasswordCheck.normalize(password), known)) {
-            throw MALFORMED.because("this password is too common, or too easy to guess; try several unrelated words");
+            throw MALFORMED.because("this password is too common, or too easy to guess; try several unrelated words")
+                    .withReason("password-too-common");
         }
     }
 }

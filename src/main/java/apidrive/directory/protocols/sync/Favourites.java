@@ -102,7 +102,8 @@ public final class Favourites {
                 DirectoryRoom.read(connection).requireNotFull();
                 boolean isFull = present.size() >= MAX_COUNT;
                 if (isFull && remove(connection, account, lost) == 0) {
-                    throw QUOTA_EXCEEDED.because("an account has at most " + MAX_COUNT + " favourites");
+                    throw QUOTA_EXCEEDED.because("an account has at most " + MAX_COUNT + " favourites")
+                            .withReason("too-many", MAX_COUNT);
                 }
                 Sql.run(connection, ADD, account, entry);
             }

@@ -49,7 +49,8 @@ public final class Terms {
     /** Reads a query of 0 to 255 characters. Throws MALFORMED. */
     public static Terms parse(String query) {
         if (query.length() > MAX_LENGTH) {
-            throw MALFORMED.because("the text to search for must have at most " + MAX_LENGTH + " characters");
+            throw MALFORMED.because("the text to search for must have at most " + MAX_LENGTH + " characters")
+                    .withReason("text-length", MAX_LENGTH);
         }
         FileName.requireCharacters(query);
         return new Terms(TERM.matcher(query).results()
