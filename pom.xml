@@ -424,6 +424,13 @@
       <version>5.5.3</version>
       <scope>runtime</scope>
     </dependency>
+    <!-- In the browser: icons; read from the class path -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>tabler__icons</artifactId>
+      <version>3.35.0</version>
+      <scope>runtime</scope>
+    </dependency>
     <!-- In the browser: charts; read from the class path -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
@@ -740,9 +747,9 @@
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>pdfjs-dist,chart.js</includeArtifactIds>
+              <includeArtifactIds>pdfjs-dist,chart.js,tabler__icons</includeArtifactIds>
               <includes>
-                **/pom.properties,**/LICENSE*,**/dist/chart.umd.min.js,**/legacy/build/pdf.min.mjs,**/legacy/build/pdf.worker.min.mjs,**/standard_fonts/*,**/cmaps/*,**/wasm/*.js
+                **/pom.properties,**/LICENSE*,**/dist/chart.umd.min.js,**/legacy/build/pdf.min.mjs,**/legacy/build/pdf.worker.min.mjs,**/standard_fonts/*,**/cmaps/*,**/wasm/*.js,**/tabler-nodes-outline.json
               </includes>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
               <overWriteReleases>true</overWriteReleases>
@@ -756,7 +763,7 @@
         <configuration>
           <warSourceDirectory>webapp</warSourceDirectory>
           <archiveClasses>true</archiveClasses>
-          <packagingExcludes>WEB-INF/lib/pdfjs-dist-*.jar,WEB-INF/lib/chart.js-*.jar</packagingExcludes>
+          <packagingExcludes>WEB-INF/lib/pdfjs-dist-*.jar,WEB-INF/lib/chart.js-*.jar,WEB-INF/lib/tabler__icons-*.jar</packagingExcludes>
           <archive>
             <manifest>
               <mainClass>apidrive.app.launch.Main</mainClass>

@@ -3,12 +3,12 @@
 import { CodeNeeded, DriveUnavailable, RETRY_PAUSE, withMessages } from '../shared/http.js';
 import { sentence } from '../shared/format.js';
 import { helpUrl } from '../shared/help.js';
+import { icon } from '../shared/icons.js';
 import { missingDirectory, signIn } from '../shared/session.js';
 import { loadSignOn, signOnForm } from '../shared/sign-on.js';
 import * as api from './api.js';
 import { isStorageServer, lacksDirectory, needsDirectory, showSignInForms } from './directory.js';
 import { el, head } from './dom.js';
-import { icon } from './icons.js';
 import { locate } from './sections.js';
 import { activity } from './views/activity.js';
 import { backups } from './views/backups.js';
@@ -21,6 +21,7 @@ import { servers } from './views/servers.js';
 import { settings } from './views/settings.js';
 import { shares } from './views/shares.js';
 
+/** @type {Record<string, any>} */
 const VIEWS = { overview, people, files, shares, servers, backups, activity, settings, diagnostics };
 const TOKEN = /^#(apidrive_[0-9a-f]{32}_[A-Za-z0-9_-]{43})$/;
 const byId = (id) => document.getElementById(id);

@@ -19,7 +19,7 @@ import { createFolder, deleteForever, restore, share } from './changes.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { createTextFile } from './editor/actions.js';
 import { encrypt, openKeys } from './locked.js';
-import { openMenu } from './menu.js';
+import { openMenu } from '../shared/menu.js';
 import { setUpNews } from './news.js';
 import { openRewind } from './rewind/dialog.js';
 import { grouped, membersOf } from './trash-groups.js';

@@ -8,7 +8,7 @@ import { actionsFor } from './actions.js';
 import { startDrag } from './drag.js';
 import { isFavourite } from './favourites.js';
 import { prefersGrid, rememberLayout } from './layout.js';
-import { openMenu } from './menu.js';
+import { openMenu } from '../shared/menu.js';
 import { RowWindow } from './row-window.js';
 import { columnTitles, itemRow, noteOf, showProgress, uploadRow } from './rows.js';
 import { sortBy, sorted } from './sorting.js';

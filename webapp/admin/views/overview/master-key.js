@@ -3,7 +3,7 @@
 import { button, form, openDialog, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
-import { icon } from '../../icons.js';
+import { icon } from '../../../shared/icons.js';
 
 export function masterKeyCard({ File, IsSaved }, { reload }) {
   const confirm = () => {

@@ -6,7 +6,7 @@ import * as api from '../../api.js';
 import { withCommands } from '../../directory.js';
 import { el, table } from '../../dom.js';
 import { ago, span } from '../../format.js';
-import { icon } from '../../icons.js';
+import { icon } from '../../../shared/icons.js';
 import { runJob } from '../diagnostics/jobs.js';
 import { freeDeleted } from '../files.js';
 import { missingCopies } from '../servers/copies.js';

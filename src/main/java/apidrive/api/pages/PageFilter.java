@@ -170,7 +170,8 @@ public final class PageFilter extends HttpFilter {
             return null;
         }
         try (InputStream in = open(path)) {
-            return in == null ? null : in.readAllBytes();
+            byte[] file = in == null ? null : in.readAllBytes();
+            return Icons.FILES.contains(path) ? Icons.fill(file) : file;
         }
     }
 
@@ -183,7 +184,7 @@ public final class PageFilter extends HttpFilter {
     }
 
     /** Opens a file in a WebJar. The version is read from the jar, so only the pom has to name it. */
-    private static InputStream library(String name, String file) throws IOException {
+    static InputStream library(String name, String file) throws IOException {
         Properties jar = new Properties();
         try (InputStream in = OwnResources.open(JAR.formatted(name))) {
             jar.load(in);

@@ -116,6 +116,13 @@ class PageLayoutIT extends PageFixture {
     }
 
     @Test
+    void every_icon_that_the_pages_name_is_in_the_library() {
+        for (String path : Icons.FILES) {
+            assertThat(get(path, null).bytes()).asString().as(path).contains("M0 0M").doesNotContain("tabler:");
+        }
+    }
+
+    @Test
     void the_not_found_page_links_to_the_start_page() {
         browser.driver.get(node.uri("/no/such/page").toString());
         assertThat(browser.find("h1").getText()).isEqualTo("Page not found");

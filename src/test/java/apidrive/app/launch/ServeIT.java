@@ -187,6 +187,7 @@ class ServeIT {
                 "pdfjs/wasm/openjpeg_nowasm_fallback.js")) {
             assertThat(get(url + "/lib/" + file)).as(file).startsWith("200 ");
         }
+        assertThat(get(url + "/shared/chevron.svg")).startsWith("200 ").doesNotContain("tabler:");
     }
 
     /** A proxy may find the end of such a body elsewhere, and so pass on a request that it has not seen. */

@@ -1,7 +1,7 @@
 // Menus. On a phone they open at the bottom of the screen.
 
-import { el } from '../shared/dom.js';
-import { icon } from '../shared/icons.js';
+import { el } from './dom.js';
+import { icon } from './icons.js';
 
 const MARGIN = 4; // px between a menu and its button, or the edge of the window
 const STEPS = { ArrowDown: 1, ArrowUp: -1 };
