@@ -5,6 +5,7 @@ import { urlOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { bytes, sentence } from '../shared/format.js';
 import { exchange } from '../shared/http.js';
+import { t } from '../shared/language.js';
 import { temporaryUrl } from '../shared/preview/source.js';
 import { toast } from '../shared/toast.js';
 import { decrypt, encryptForUpload, plainSize } from './crypto/content.js';
@@ -13,7 +14,7 @@ import { isEncrypted, keyOf } from './crypto/keyring.js';
 const MAX_PREVIEW_BYTES = 100_000_000; // a preview starts only when the whole file is decrypted
 const NOTICEABLE_BYTES = 10_000_000; // a smaller download starts without a message
 const DOWNLOAD_LIFETIME = 600_000; // ms in which the browser can save a decrypted file
-const UNREADABLE = '(unreadable name)';
+const UNREADABLE = t('(unreadable name)');
 const UNKNOWN_TYPE = 'application/octet-stream';
 // The server knows no types, so the name decides. SVG and HTML are missing: their URLs would belong to this site.
 const TYPES = new Map(
@@ -88,16 +89,18 @@ export async function saveDecrypted(file, version) {
   const isNoticeable = file.Size > NOTICEABLE_BYTES;
   try {
     if (isNoticeable) {
-      toast(`Decrypting “${file.Name}”… Keep this page open.`, { stays: true });
+      toast(t('Decrypting “{name}”… Keep this page open.', { name: file.Name }), { stays: true });
     }
     const href = URL.createObjectURL(await decrypted(file, UNKNOWN_TYPE, version));
     el('a', { href, download: file.Name }).click();
     setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_LIFETIME);
     if (isNoticeable) {
-      toast(`“${file.Name}” is decrypted.`);
+      toast(t('“{name}” is decrypted.', { name: file.Name }));
     }
   } catch (failure) {
-    toast(`“${file.Name}” could not be downloaded. ${sentence(failure.message)}`, { stays: true });
+    toast([t('“{name}” could not be downloaded.', { name: file.Name }), sentence(failure.message)].join(' '), {
+      stays: true,
+    });
   }
 }
 
@@ -107,8 +110,11 @@ export const viewable = (file) => ({
   save: () => saveDecrypted(file),
   async load(signal) {
     if (file.Size > MAX_PREVIEW_BYTES) {
-      throw new Error(`Encrypted files of more than ${bytes(MAX_PREVIEW_BYTES)} have no preview. `
-        + 'Download it to open it.');
+      throw new Error(
+        t('Encrypted files of more than {size} have no preview. Download it to open it.', {
+          size: bytes(MAX_PREVIEW_BYTES),
+        }),
+      );
     }
     return temporaryUrl(await decrypted(file, file.MediaType, null, signal), signal);
   },

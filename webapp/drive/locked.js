@@ -4,6 +4,7 @@ import { displayName } from '../shared/display-names.js';
 import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
 import { button, confirmAction } from '../shared/forms.js';
+import { t } from '../shared/language.js';
 import { toast } from '../shared/toast.js';
 import { account, titleOf } from './account.js';
 import { askForFirstPassword, askToAccept, askToEncrypt, askToUnlock, code, showKeys } from './crypto/dialogs.js';
@@ -15,44 +16,47 @@ const step = (label, act) => button(label, () => Promise.resolve(act()).then(rel
 /** For each state of a space: the heading, the text, and the next step. */
 const STATES = {
   locked: () => [
-    'These files are encrypted',
-    'Unlock them with your encryption password. They stay unlocked until '
-    + 'you reload or close this page.',
-    step('Unlock', askToUnlock),
+    t('These files are encrypted'),
+    t('Unlock them with your encryption password. They stay unlocked until '
+      + 'you reload or close this page.'),
+    step(t('Unlock'), askToUnlock),
   ],
   unsupported: () => [
-    'Encrypted files need https',
-    'Browsers can decrypt only on a page that comes over https or '
-    + 'from localhost. Open this page over https, or use the command apidrive.',
+    t('Encrypted files need https'),
+    t('Browsers can decrypt only on a page that comes over https or '
+      + 'from localhost. Open this page over https, or use the command apidrive.'),
     el('span'),
   ],
   needsPassword: () => [
-    'These files are encrypted',
-    'First choose an encryption password. Then a member can give you '
-    + 'the key.',
-    step('Choose a password', () => askForFirstPassword(account.name)),
+    t('These files are encrypted'),
+    t('First choose an encryption password. Then a member can give you '
+      + 'the key.'),
+    step(t('Choose a password'), () => askForFirstPassword(account.name)),
   ],
   waiting: async () => [
-    'You do not have the key yet',
-    'Ask a member to open these files and choose “Encryption”. '
-    + 'Tell them this fingerprint, in person or by phone.',
-    await withFingerprint(step('Check again', () => {})),
+    t('You do not have the key yet'),
+    t('Ask a member to open these files and choose “Encryption”. '
+      + 'Tell them this fingerprint, in person or by phone.'),
+    await withFingerprint(step(t('Check again'), () => {})),
   ],
   offered: async (space) => [
-    `${displayName(offerOf(space).sender)} gave you the key`,
-    `Check ${displayName(offerOf(space).sender)}’s fingerprint before you use the key. Your own fingerprint is:`,
-    await withFingerprint(step('Compare fingerprint', () => askToAccept(space))),
+    t('{name} gave you the key', { name: displayName(offerOf(space).sender) }),
+    t('Check {name}’s fingerprint before you use the key. Your own fingerprint is:', {
+      name: displayName(offerOf(space).sender),
+    }),
+    await withFingerprint(step(t('Compare fingerprint'), () => askToAccept(space))),
   ],
   keyChanged: (space) => [
-    'The encryption here has changed',
-    'These files were encrypted. Now the server reports '
-    + 'another key, or none. Ask the members whether one of them did this. Until then, nothing is sent.',
-    button('I know of this change', () =>
-      confirmAction('Accept this change?', 'If no member made this change, the '
-        + 'server can read what you store here.', 'Accept change', () => {
-        forget(space);
-        reload();
-      })),
+    t('The encryption here has changed'),
+    t('These files were encrypted. Now the server reports '
+      + 'another key, or none. Ask the members whether one of them did this. Until then, nothing is sent.'),
+    button(t('I know of this change'),
+      () =>
+        confirmAction(t('Accept this change?'), t('If no member made this change, the '
+          + 'server can read what you store here.'), t('Accept change'), () => {
+          forget(space);
+          reload();
+        })),
   ],
 };
 

@@ -1,9 +1,10 @@
 // The tray that sums up the uploads of uploads.js, and lists their errors and warnings.
 
 import { el } from '../shared/dom.js';
-import { count, plural, portion, time } from '../shared/format.js';
+import { portion, time } from '../shared/format.js';
 import { button, iconButton } from '../shared/forms.js';
 import { helpFor } from '../shared/help.js';
+import { t } from '../shared/language.js';
 import { Rate } from '../shared/transfer/rate.js';
 
 const MAX_NOTES = 100;
@@ -22,13 +23,13 @@ export function createTray(parent, { cancel, retry, close }) {
   const rate = new Rate();
   const title = el('b');
   const about = el('small');
-  const bar = el('progress', { 'aria-label': 'All uploads' });
-  const notes = el('ul', { tabindex: 0, 'aria-label': 'Errors and warnings' });
+  const bar = el('progress', { 'aria-label': t('All uploads') });
+  const notes = el('ul', { tabindex: 0, 'aria-label': t('Errors and warnings') });
   const spoken = el('p', { class: 'spoken', role: 'status' });
-  const cancelButton = button('Cancel', () => cancel(unfinished), 'quiet', 'all uploads');
-  const retryButton = button('Try again', () => retry(failed));
-  const closeButton = iconButton('remove', 'Close', 'uploads', close);
-  const box = el('div', { class: 'upload-tray', role: 'group', 'aria-label': 'Uploads', hidden: true },
+  const cancelButton = button(t('Cancel'), () => cancel(unfinished), 'quiet', t('all uploads'));
+  const retryButton = button(t('Try again'), () => retry(failed));
+  const closeButton = iconButton('remove', t('Close'), t('uploads'), close);
+  const box = el('div', { class: 'upload-tray', role: 'group', 'aria-label': t('Uploads'), hidden: true },
     el('div', {}, el('p', {}, title, about), cancelButton, retryButton, closeButton), bar, notes);
   parent.append(box, spoken);
 
@@ -40,18 +41,22 @@ export function createTray(parent, { cancel, retry, close }) {
     bar.max = size + items.length * FILE_COST_BYTES;
     bar.value = sent + ended * FILE_COST_BYTES;
     rate.add(bar.value);
-    const left = rate.perSecond > 0 && sent < size ? ` · ${time((bar.max - bar.value) / rate.perSecond)} left` : '';
-    title.textContent = `Uploading ${items.length > 1 ? `${count(ended + 1)} of ` : ''}${amount(items)}`;
+    const left = rate.perSecond > 0 && sent < size
+      && t('{time} left', { time: time((bar.max - bar.value) / rate.perSecond) });
+    title.textContent = progressTitle(items, ended + 1);
     about.textContent = waiting
-      ? `Waiting: ${waiting.reason}. The upload continues by itself.`
-      : portion(sent, size) + left;
-    announce(waiting ? about.textContent : 'Uploading');
+      ? [waiting.reason, t('The upload continues by itself.')].join(' ')
+      : [portion(sent, size), left].filter(Boolean).join(' · ');
+    announce(waiting ? about.textContent : t('Uploading'));
   }
 
   function showResult(done, skipped, noted) {
     rate.reset();
-    const [first = '', ...others] = Object.entries({ 'not uploaded': failed, uploaded: done, skipped })
-      .filter(([, some]) => some.length > 0).map(([outcome, some]) => `${amount(some)} ${outcome}`);
+    const [first = '', ...others] = [
+      failed.length > 0 && failedText(failed),
+      done.length > 0 && doneText(done),
+      skipped.length > 0 && t('{count, plural, one {# file} other {# files}} skipped', { count: skipped.length }),
+    ].filter(Boolean);
     title.textContent = first;
     about.textContent = others.join(' · ');
     announce(box.hidden ? '' : `${title.textContent}. ${noted[0]?.note ?? ''}`);
@@ -86,7 +91,7 @@ export function createTray(parent, { cancel, retry, close }) {
       ),
     );
     if (noted.length > MAX_NOTES) {
-      notes.append(el('li', {}, `and ${count(noted.length - MAX_NOTES)} more`));
+      notes.append(el('li', {}, t('and {count} more', { count: noted.length - MAX_NOTES })));
     }
     if (isBusy) {
       showProgress(items);
@@ -96,4 +101,19 @@ export function createTray(parent, { cancel, retry, close }) {
   };
 }
 
-const amount = (items) => plural(items.length, items.some(({ path }) => path.endsWith('/')) ? 'item' : 'file');
+const hasFolder = (items) => items.some(({ path }) => path.endsWith('/'));
+
+function progressTitle(items, number) {
+  const count = items.length;
+  return hasFolder(items)
+    ? t('Uploading {count, plural, one {# item} other {{number} of # items}}', { count, number })
+    : t('Uploading {count, plural, one {# file} other {{number} of # files}}', { count, number });
+}
+
+const doneText = (items) => (hasFolder(items)
+  ? t('{count, plural, one {# item} other {# items}} uploaded', { count: items.length })
+  : t('{count, plural, one {# file} other {# files}} uploaded', { count: items.length }));
+
+const failedText = (items) => (hasFolder(items)
+  ? t('{count, plural, one {# item} other {# items}} not uploaded', { count: items.length })
+  : t('{count, plural, one {# file} other {# files}} not uploaded', { count: items.length }));

@@ -7,6 +7,7 @@ import { Questions } from '../shared/transfer/conflict.js';
 import { UNREADABLE, droppedTree, fileInput, onDrop } from '../shared/transfer/drop.js';
 import { Conflict, FileUpload, TRANSIENT } from '../shared/transfer/file-upload.js';
 import { portion, sentence } from '../shared/format.js';
+import { t } from '../shared/language.js';
 import { pathWarning } from '../shared/names.js';
 import { cleanUp } from '../shared/transfer/unfinished.js';
 import { retryDelay } from '../shared/transfer/upload.js';
@@ -19,9 +20,9 @@ const MAX_CONCURRENT = 5; // a browser opens six connections to a server; one is
 const REDRAW_MS = 250;
 const QUEUED = { state: 'queued', upload: null, sent: 0, waiting: null, note: null, failure: null };
 const MESSAGES = {
-  401: 'You are signed out. Sign in, then upload it again.',
-  403: 'You may not add files to this folder.',
-  507: 'There is not enough room. Delete files, or ask for more room.',
+  401: t('You are signed out. Sign in, then upload it again.'),
+  403: t('You may not add files to this folder.'),
+  507: t('There is not enough room. Delete files, or ask for more room.'),
 };
 
 const failed = (failure) => ({
@@ -109,7 +110,7 @@ export function createUploads({ tray, currentFolder, onChange, onStored }) {
   async function ask(item, conflict) {
     update(item, { state: 'asking', waiting: null });
     if (!await item.questions.settle(conflict, item.name)) {
-      update(item, { state: 'skipped', note: 'Skipped. The file that was there is unchanged.' });
+      update(item, { state: 'skipped', note: t('Skipped. The file that was there is unchanged.') });
     } else if (items.includes(item)) {
       update(item, { state: 'queued' });
       queue.unshift(item);
@@ -188,7 +189,7 @@ async function reloadKeys(onWait, attempt = 1) {
       throw failure;
     }
     const delay = retryDelay(attempt);
-    onWait({ reason: 'the server is not available', until: Date.now() + delay });
+    onWait({ reason: t('The server is not available.'), until: Date.now() + delay });
     await new Promise((resolve) => {
       setTimeout(resolve, delay);
     });
@@ -201,7 +202,9 @@ function acceptDrops(currentFolder, add) {
   document.body.append(el('div', { class: 'dropping', 'aria-hidden': 'true' }, hint));
   addEventListener('dragenter', () => {
     const folder = currentFolder();
-    hint.textContent = folder ? `Drop to upload to “${folder.Title}”` : 'You cannot add files here';
+    hint.textContent = folder
+      ? t('Drop to upload to “{name}”', { name: folder.Title })
+      : t('You cannot add files here');
     hint.parentElement.classList.toggle('refused', !folder);
   });
   onDrop(async (transfer) => {
@@ -221,13 +224,13 @@ function picker(attributes, receive) {
 
 function statusOf(group) {
   if (group.some(({ state, waiting }) => state === 'busy' && waiting)) {
-    return 'Trying again …';
+    return t('Trying again …');
   }
   if (group.filter(isUnfinished).every(({ state }) => state === 'asking')) {
-    return 'Waiting for your answer';
+    return t('Waiting for your answer');
   }
   return group.every(({ state }) => state === 'queued')
-    ? 'In the queue'
+    ? t('In the queue')
     : portion(total(group, 'sent'), total(group, 'size'));
 }
 
@@ -235,5 +238,5 @@ function statusOf(group) {
 function noteOf({ path, upload, warning }) {
   return upload.path === path
     ? warning
-    : `Both are kept. Yours is “${upload.path.split('/').at(-1)}”. ${warning ?? ''}`;
+    : [t('Both are kept. Yours is “{name}”.', { name: upload.path.split('/').at(-1) }), warning].join(' ');
 }

@@ -15,7 +15,8 @@ import { HttpError, encodePath, send } from '../shared/http.js';
 import { fileTile, folderTile, icon } from '../shared/icons.js';
 import { isFragile } from '../shared/names.js';
 import { empty, head, pageCard, paged, row } from '../shared/parts.js';
-import { bytes, date, plural } from '../shared/format.js';
+import { bytes, date, list } from '../shared/format.js';
+import { t } from '../shared/language.js';
 import { preview } from '../shared/preview.js';
 import { kindOf } from '../shared/preview/kinds.js';
 import { senderField, uploader } from './uploader.js';
@@ -43,19 +44,20 @@ export async function browse(source, place) {
     if (failure.status !== 404 && !(failure instanceof URIError)) {
       throw failure;
     }
-    return pageCard('This is no longer here', 'It was moved, renamed or deleted.',
-      place !== '' && el('a', { class: 'button primary', href: '#' }, 'Go to the top folder'));
+    return pageCard(t('This is no longer here'), t('It was moved, renamed or deleted.'),
+      place !== '' && el('a', { class: 'button primary', href: '#' }, t('Go to the top folder')));
   }
 }
 
 function dropZone(source) {
-  const { chooser, uploads } = uploader(source.url, source.rights, 'Choose files');
+  const { chooser, uploads } = uploader(source.url, source.rights, t('Choose files'));
   return [
     el('section', { class: 'drop' }, icon('upload'),
-      el('h1', {}, source.from ? `Add files for ${source.from}` : 'Add files'),
-      el('p', {}, el('span', { class: 'wide' }, 'Drop them here. '), `They go to the folder “${source.name}”.`),
-      senderField(), el('div', { class: 'actions' }, chooser)),
-    el('p', { class: 'note' }, dotted('You can add files, but not see what is in the folder', source.about)),
+      el('h1', {}, source.from ? t('Add files for {name}', { name: source.from }) : t('Add files')),
+      el('p', {}, el('span', { class: 'wide' }, t('Drop them here.'), ' '),
+        t('They go to the folder “{name}”.', { name: source.name })), senderField(),
+      el('div', { class: 'actions' }, chooser)),
+    el('p', { class: 'note' }, dotted(t('You can add files, but not see what is in the folder'), source.about)),
     uploads,
   ];
 }
@@ -73,10 +75,10 @@ async function folder(source, path) {
   };
   await load();
   const { chooser = [], uploads } = source.rights.includes('add')
-    ? uploader(url, source.rights, 'Add files', refresh)
+    ? uploader(url, source.rights, t('Add files'), refresh)
     : {};
   const download = offersDownload(source)
-    && el('a', { class: 'button primary', href: `${url}?zip`, download: true }, icon('download'), 'Download all');
+    && el('a', { class: 'button primary', href: `${url}?zip`, download: true }, icon('download'), t('Download all'));
   return [
     head(crumbs(source, path), about(source, sum), deleteButton(source, path), ...chooser, download),
     uploads,
@@ -103,13 +105,13 @@ async function listing(source, path, sum) {
       }
     }
     album = Array.from(pictures.querySelectorAll('a'), (link) => link.getAttribute('href'));
-    sum.textContent = hasMore ? `More than ${all.length} files and folders` : summary(all);
+    sum.textContent = hasMore ? t('More than {count} files and folders', { count: all.length }) : summary(all);
   });
   return all.length > 0 || !more.hidden
     ? el('div', {}, pictures, rows, more)
-    : empty('folder', 'This folder is empty', source.rights.includes('add')
-      ? 'Choose “Add files”, or drop files here.'
-      : 'Check again later.');
+    : empty('folder', t('This folder is empty'), source.rights.includes('add')
+      ? t('Choose “Add files”, or drop files here.')
+      : t('Check again later.'));
 }
 
 function thumbnail(url, entry) {
@@ -146,11 +148,11 @@ function deleteButton(source, path) {
   };
   const isSharedFolder = path === '' && source.url.endsWith('/');
   const name = path.split('/').findLast(Boolean) ?? source.name;
-  return !isSharedFolder && source.rights.includes('delete') && button('Delete', () =>
+  return !isSharedFolder && source.rights.includes('delete') && button(t('Delete'), () =>
     confirmAction(
-      `Delete “${name}”?`,
-      'Only its owner can restore it.',
-      'Delete',
+      t('Delete “{name}”?', { name }),
+      t('Only its owner can restore it.'),
+      t('Delete'),
       remove,
     ));
 }
@@ -171,8 +173,8 @@ function entryRow(source, place, entry) {
         class: 'button only',
         href: source.url + download,
         download: entry.Name,
-        title: 'Download',
-        'aria-label': `Download: ${entry.Name}`,
+        title: t('Download'),
+        'aria-label': t('Download: {name}', { name: entry.Name }),
       }, icon('download')));
 }
 
@@ -180,8 +182,11 @@ function summary(entries) {
   const files = entries.filter(isFile);
   const folders = entries.length - files.length;
   const size = bytes(files.reduce((total, entry) => total + entry.Size, 0));
-  return [folders && plural(folders, 'folder'), files.length && `${plural(files.length, 'file')}, ${size}`]
-    .filter(Boolean).join(' and ') || 'No files';
+  const counts = [
+    folders > 0 && t('{count, plural, one {# folder} other {# folders}}', { count: folders }),
+    files.length > 0 && t('{count, plural, one {# file} other {# files}}', { count: files.length }),
+  ].filter(Boolean);
+  return [list(counts), files.length > 0 && size].filter(Boolean).join(', ') || t('No files');
 }
 
 async function file(source, path) {
@@ -195,8 +200,8 @@ async function file(source, path) {
     stage.replaceChildren(hasPreviews(source)
       ? await preview({ ...info, url: `${url}?raw&tag=${encodeURIComponent(info.ETag)}` })
       : empty('file', info.Name, mayRead
-        ? 'There is no preview, because it would count as a download.'
-        : 'You can see this file, but not download it.'));
+        ? t('There is no preview, because it would count as a download.')
+        : t('You can see this file, but not download it.')));
     if (source.hidesDownload) {
       stage.querySelector('video, audio')?.setAttribute('controlslist', 'nodownload');
     }
@@ -204,13 +209,13 @@ async function file(source, path) {
   };
   const name = await load();
   const { chooser = [], uploads } = source.rights.includes('change')
-    ? uploader(url, source.rights, 'Upload new version', load)
+    ? uploader(url, source.rights, t('Upload new version'), load)
     : {};
   return [
     head(crumbs(source, path), about(source, size), deleteButton(source, path), ...chooser,
       offersDownload(source)
         && el('a', { class: 'button primary', href: `${url}?download`, download: name }, icon('download'),
-          'Download')),
+          t('Download'))),
     uploads,
     stage,
     neighbours(album.indexOf(hashOf(path))),
@@ -222,8 +227,8 @@ function neighbours(index) {
   const link = (step, label, name) =>
     el('a', { class: 'button only', href: album.at((index + step) % album.length), 'aria-label': label }, icon(name));
   return index >= 0 && album.length > 1
-    && el('nav', { class: 'turn', 'aria-label': 'Pictures' }, link(-1, 'Previous picture', 'left'),
-      `${index + 1} of ${album.length}`, link(1, 'Next picture', 'right'));
+    && el('nav', { class: 'turn', 'aria-label': t('Pictures') }, link(-1, t('Previous picture'), 'left'),
+      t('{number} of {count}', { number: index + 1, count: album.length }), link(1, t('Next picture'), 'right'));
 }
 
 /** The title, preceded by breadcrumbs. */
@@ -236,7 +241,7 @@ function crumbs(source, path) {
     el('h1', {}, names.at(-1)));
 }
 
-const about = (source, first) => dotted(first, source.from && `from ${source.from}`, source.about);
+const about = (source, first) => dotted(first, source.from && t('from {name}', { name: source.from }), source.about);
 
 const dotted = (...parts) => parts.filter(Boolean).flatMap((part) => [' · ', part]).slice(1);
 

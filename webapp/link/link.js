@@ -6,7 +6,8 @@ import { withMessages, send } from '../shared/http.js';
 import { pageCard, router } from '../shared/parts.js';
 import { LOCKED_OUT } from '../shared/session.js';
 import { noteOf } from '../shared/shares.js';
-import { plural, until } from '../shared/format.js';
+import { until } from '../shared/format.js';
+import { t } from '../shared/language.js';
 import { browse } from './browse.js';
 
 const LINK = location.origin + location.pathname;
@@ -34,15 +35,14 @@ const show = router(async () => {
 
 function errorView(failure) {
   if (failure.status === 401) {
-    return pageCard('Enter the password', 'This link is protected. Ask its sender for the password.',
-      form([field('Password', { name: 'password', type: 'password', required: true, autocomplete: 'off' })], [
-        submit('Open'),
+    return pageCard(t('Enter the password'), t('This link is protected. Ask its sender for the password.'),
+      form([field(t('Password'), { name: 'password', type: 'password', required: true, autocomplete: 'off' })], [
+        submit(t('Open')),
       ], unlock));
   }
   if (failure.status === 404) {
-    return pageCard('This link has ended',
-      'Ask the sender for a new one. If you copied the link, check that it is complete.',
-      el('a', { class: 'button', href: '../' }, 'Go to the start page'));
+    return pageCard(t('This link has ended'),
+      t('Ask the sender for a new one. If you copied the link, check that it is complete.'));
   }
   throw failure;
 }
@@ -52,8 +52,8 @@ async function unlock({ password }) {
   await send('POST', `${LINK}?unlock`, { Password: password })
     .catch(
       withMessages({
-        401: 'That is not the password. Try again.',
-        404: 'This link has ended. Ask for a new one.',
+        401: t('That is not the password. Try again.'),
+        404: t('This link has ended. Ask for a new one.'),
         429: LOCKED_OUT,
       }),
     );
@@ -63,7 +63,8 @@ async function unlock({ password }) {
 function showLimits() {
   limits.textContent = [
     until(info.EndsAt),
-    info.DownloadsLeft !== null && `${plural(info.DownloadsLeft, 'download')} left`,
+    info.DownloadsLeft !== null
+    && t('{count, plural, one {# download} other {# downloads}} left', { count: info.DownloadsLeft }),
   ]
     .filter(Boolean).join(' · ');
 }

@@ -4,8 +4,9 @@ import { el } from '../shared/dom.js';
 import { Questions } from '../shared/transfer/conflict.js';
 import { UNREADABLE, droppedTree, fileInput, onDrop } from '../shared/transfer/drop.js';
 import { Conflict, FileUpload } from '../shared/transfer/file-upload.js';
-import { bytes, count, plural, sentence } from '../shared/format.js';
+import { bytes, sentence } from '../shared/format.js';
 import { button, field } from '../shared/forms.js';
+import { t } from '../shared/language.js';
 import { Cancelled } from '../shared/transfer/gate.js';
 import { pathWarning } from '../shared/names.js';
 import { Row } from '../shared/transfer/row.js';
@@ -14,9 +15,9 @@ import { loadSession, mayUpload } from '../shared/session.js';
 const MAX_CONCURRENT = 3; // a browser opens six connections to a server; the rest is for the page
 const MAX_ROWS = 100; // of waiting files, and of added ones; thousands would freeze the page
 const MESSAGES = {
-  401: 'The password is needed again. Reload the page.',
-  404: 'This folder is no longer shared.',
-  507: 'There is not enough room for this file.',
+  401: t('The password is needed again. Reload the page.'),
+  404: t('This folder is no longer shared.'),
+  507: t('There is not enough room for this file.'),
 };
 
 const lists = new Map(); // by the URL of a folder: its elements, and the number and the last rows of added files
@@ -35,14 +36,14 @@ addEventListener('beforeunload', (event) => {
 
 /** Returns the field that asks who is sending. From now on, files wait until it has a name. */
 export function senderField() {
-  sender ??= field('Your name', {
+  sender ??= field(t('Your name'), {
     name: 'sender',
     required: true,
     maxlength: 64,
     pattern: '.*\\S.*',
     autocomplete: 'name',
     change: advance,
-  }, 'The owner of the folder sees it with your files.');
+  }, t('The owner of the folder sees it with your files.'));
   return sender;
 }
 
@@ -85,17 +86,17 @@ export function uploader(url, rights, label, onAdded) {
     chooser: [
       button(label, () => hasSender() && input.click(), rights.includes('read') ? '' : 'primary'),
       input,
-      ...isFolder ? [button('Add a folder', () => hasSender() && folderInput.click()), folderInput] : [],
+      ...isFolder ? [button(t('Add a folder'), () => hasSender() && folderInput.click()), folderInput] : [],
     ],
-    uploads: el('section', { class: 'added' }, el('h2', {}, 'Added by you'), list.summary, list.rows),
+    uploads: el('section', { class: 'added' }, el('h2', {}, t('Added by you')), list.summary, list.rows),
   };
 }
 
 /** A file without a row gets one when it starts. */
 function enqueue(upload) {
-  upload.row?.show('queued', `${bytes(upload.file.size)} · in the queue`);
+  upload.row?.show('queued', t('{size} · in the queue', { size: bytes(upload.file.size) }));
   upload.row?.actions({
-    label: 'Cancel',
+    label: t('Cancel'),
     icon: 'remove',
     act: () => {
       queue = queue.filter((other) => other !== upload);
@@ -137,18 +138,18 @@ async function start(upload, isResumable) {
 
 /** The other files go on meanwhile. */
 async function ask(upload, conflict) {
-  upload.row.show('queued', 'Waiting for your answer');
+  upload.row.show('queued', t('Waiting for your answer'));
   if (await upload.questions.settle(conflict, upload.path || conflict.other.Name)) {
     queue.unshift(upload);
     advance();
   } else {
-    upload.row.end('gone', 'Skipped. The file that was there is unchanged.');
+    upload.row.end('gone', t('Skipped. The file that was there is unchanged.'));
     upload.row.actions(upload.row.removeAction);
   }
 }
 
 function finish({ file, path, transfer, row, onAdded, list }) {
-  const outcome = transfer.path === path ? 'Added' : `Added as “${transfer.path}”`;
+  const outcome = transfer.path === path ? t('Added') : t('Added as “{name}”', { name: transfer.path });
   row.end('done', `${outcome} · ${bytes(file.size)}`);
   row.warn(pathWarning(path));
   row.actions();
@@ -164,7 +165,10 @@ function finish({ file, path, transfer, row, onAdded, list }) {
 function summarize({ summary, done }) {
   const waiting = queue.length + running;
   summary.hidden = done + waiting <= MAX_ROWS;
-  summary.textContent = `${plural(done, 'file')} added${waiting > 0 ? ` · ${count(waiting)} to go` : ''}`;
+  summary.textContent = [
+    t('{count, plural, one {# file} other {# files}} added', { count: done }),
+    waiting > 0 && t('{count} to go', { count: waiting }),
+  ].filter(Boolean).join(' · ');
 }
 
 function fail(upload, { status, message }) {
@@ -173,5 +177,5 @@ function fail(upload, { status, message }) {
     advance();
   };
   upload.row.end('failed', MESSAGES[status] ?? sentence(message));
-  upload.row.actions({ label: 'Try again', act }, upload.row.removeAction);
+  upload.row.actions({ label: t('Try again'), act }, upload.row.removeAction);
 }

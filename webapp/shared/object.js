@@ -3,8 +3,9 @@
 import { Failure, SignedOut } from './transfer/failure.js';
 import { csrfHeader } from './http.js';
 import { secretHeader } from './transfer/secret.js';
-import { TransientError } from './transfer/tus.js';
+import { TransientError, noAnswer } from './transfer/tus.js';
 import { toHex } from './hex.js';
+import { t } from './language.js';
 
 export const MAX_FILES_IN_LINK = 100; // the page of the link makes requests for each
 const ROOT = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
@@ -75,10 +76,10 @@ async function request(url, method, headers = {}) {
   try {
     answer = await fetch(url, { method, headers: { Accept: '*/*', ...csrfHeader(), ...headers }, cache: 'no-store' });
   } catch {
-    throw new TransientError(navigator.onLine ? 'the server does not answer' : 'this device is offline');
+    throw new TransientError(noAnswer());
   }
   if (answer.status === 429 || answer.status >= 500) {
-    throw new TransientError('servers that have the file do not answer');
+    throw new TransientError(t('The servers that have the file do not answer.'));
   }
   if ([400, 404, 410].includes(answer.status)) {
     throw new NotFound();
@@ -87,10 +88,10 @@ async function request(url, method, headers = {}) {
     throw new SignedOut();
   }
   if (answer.status === 403 && method === 'DELETE') {
-    throw new Failure('only its uploader can delete it. If you uploaded it with an account, sign in.');
+    throw new Failure(t('Only its uploader can delete it. If you uploaded it with an account, sign in.'));
   }
   if (!answer.ok) {
-    throw new Failure(`the server refused it (${answer.status})`);
+    throw new Failure(t('The server answered {status}.', { status: answer.status }));
   }
   return answer;
 }

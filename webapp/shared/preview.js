@@ -3,6 +3,7 @@
 
 import { el } from './dom.js';
 import { icon } from './icons.js';
+import { t } from './language.js';
 import { kindOf } from './preview/kinds.js';
 import { markdown } from './preview/markdown.js';
 import { audio, picture, video } from './preview/media.js';
@@ -13,8 +14,8 @@ import { table } from './preview/table.js';
 import { plainText } from './preview/text.js';
 
 const PREVIEWS = { video, audio, picture, pdf, markdown, table, office, text: plainText };
-const CANNOT_SHOW = 'This file cannot be shown here. It may be damaged, or have a format that this browser does not '
-  + 'know. Download it to open it.';
+const CANNOT_SHOW = t('This file cannot be shown here. It may be damaged, or have a format that this browser does not '
+  + 'know. Download it to open it.');
 
 let current = new AbortController(); // a page shows one preview at a time
 
@@ -39,13 +40,13 @@ export async function preview(file) {
 
 async function contentOf(file, signal) {
   if (file.Size === 0) {
-    return placeholder('This file is empty.');
+    return placeholder(t('This file is empty.'));
   }
-  return PREVIEWS[kindOf(file)]?.(file, signal) ?? placeholder('No preview for this type of file.');
+  return PREVIEWS[kindOf(file)]?.(file, signal) ?? placeholder(t('No preview for this type of file.'));
 }
 
 const progress = () =>
-  el('p', { class: 'no-preview', role: 'status' }, 'Preparing the preview …',
-    el('progress', { 'aria-label': 'Preparing the preview' }));
+  el('p', { class: 'no-preview', role: 'status' }, t('Preparing the preview …'),
+    el('progress', { 'aria-label': t('Preparing the preview') }));
 
 const placeholder = (reason) => el('p', { class: 'no-preview' }, icon('file'), reason);

@@ -2,8 +2,9 @@
 
 import { el, replaceIfChanged } from './dom.js';
 import { lockText } from './file-lock.js';
-import { bytes, count } from './format.js';
+import { bytes } from './format.js';
 import { icon } from './icons.js';
+import { t } from './language.js';
 import { preview } from './preview.js';
 import { withQuery } from './preview/source.js';
 
@@ -25,8 +26,8 @@ export function openViewer(files, index, { onMove, actionsFor = () => [] } = {})
   const actions = el('span');
   const download = el('a', {
     class: 'button only',
-    title: 'Download',
-    'aria-label': 'Download',
+    title: t('Download'),
+    'aria-label': t('Download'),
     click: (event) => {
       if (files[position].save) {
         event.preventDefault();
@@ -40,10 +41,10 @@ export function openViewer(files, index, { onMove, actionsFor = () => [] } = {})
   };
   const show = async () => {
     const file = files[position];
-    const own = el('div', { class: 'viewer-stage' }, el('p', { class: 'no-preview' }, 'Loading …'));
+    const own = el('div', { class: 'viewer-stage' }, el('p', { class: 'no-preview' }, t('Loading…')));
     name.textContent = file.Name;
-    about.textContent = bytes(file.Size)
-      + (files.length > 1 ? ` · ${count(position + 1)} of ${count(files.length)}` : '');
+    const place = files.length > 1 && t('{number} of {count}', { number: position + 1, count: files.length });
+    about.textContent = [bytes(file.Size), place].filter(Boolean).join(' · ');
     showLock();
     download.href = file.save ? '#' : withQuery(file.url, 'download');
     download.download = file.Name;
@@ -69,12 +70,12 @@ export function openViewer(files, index, { onMove, actionsFor = () => [] } = {})
     }
   };
   const close = () => dialog.close();
-  const closeButton = tool('remove', 'Close', close);
+  const closeButton = tool('remove', t('Close'), close);
   const dialog = el('dialog', { class: 'viewer', 'aria-labelledby': name.id, keydown },
     el('div', { class: 'viewer-bar' }, el('div', { 'aria-live': 'polite' }, name, about), actions,
       files.length > 1
-        && el('span', { class: 'viewer-steps' }, tool('left', 'Previous file', () => move(-1)),
-          tool('right', 'Next file', () => move(1))), download, closeButton), lock, stage);
+        && el('span', { class: 'viewer-steps' }, tool('left', t('Previous file'), () => move(-1)),
+          tool('right', t('Next file'), () => move(1))), download, closeButton), lock, stage);
   const closed = new Promise((resolve) => {
     dialog.addEventListener('close', resolve);
   }).then(() => dialog.remove());

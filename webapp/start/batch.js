@@ -2,8 +2,11 @@
 // network is down, and retries only the requests that have no result yet.
 
 import { readDocuments } from './bson.js';
-import { csrfHeader } from '../shared/http.js';
+import { sentence } from '../shared/format.js';
+import { csrfHeader, httpError } from '../shared/http.js';
+import { t } from '../shared/language.js';
 import { Failure, SignedOut } from '../shared/transfer/failure.js';
+import { noAnswer } from '../shared/transfer/tus.js';
 
 const UNAUTHORIZED = 401;
 const TOO_LARGE = 413;
@@ -13,6 +16,10 @@ const GATEWAY_FAILURES = [502, 504];
 const TIMEOUT_MS = 120_000; // ms for one batch, enough for a slow connection
 const MIN_BACKOFF_MS = 500; // ms after the first failure, then doubled
 const MAX_BACKOFF_MS = 30_000;
+const UNREADABLE = t('The response cannot be read. Is another program running at the address of the server?');
+
+/** The sentence for a result that is a problem document. */
+export const messageOf = (problem) => sentence(httpError(problem.status, JSON.stringify(problem)).message);
 
 /** Adapts the batch size: larger while the node is fast, smaller on a slow connection, to avoid timeouts. */
 export class BatchSizer {
@@ -65,7 +72,7 @@ export class Route {
       }
       if (answer.isTooLarge) {
         throw new Failure(
-          'A proxy in front of the server refuses requests of 64 KiB. Ask its administrator to allow 4 MiB.',
+          t('A proxy in front of the server refuses requests of 64 KiB. Ask its administrator to allow 4 MiB.'),
         );
       }
       let wait = answer.wait;
@@ -75,7 +82,7 @@ export class Route {
         if (document.status === TOO_MANY_REQUESTS || document.status === UNAVAILABLE) {
           left.push(pending[i]);
           wait = Math.max(wait ?? 0, document.retryafter ?? 1);
-          reason = document.detail;
+          reason = messageOf(document);
         } else {
           results[pending[i]] = document;
         }
@@ -103,7 +110,7 @@ export class Route {
       body = new Uint8Array(await response.arrayBuffer());
     } catch (cause) {
       this.gate.signal.throwIfAborted();
-      return { reason: navigator.onLine ? 'the server does not answer' : 'this device is offline', cause };
+      return { reason: noAnswer(), cause };
     }
     if (response.status === TOO_LARGE) {
       return { isTooLarge: true };
@@ -119,7 +126,7 @@ export class Route {
       throw new SignedOut();
     }
     if (!response.ok) {
-      throw new Failure(`The server answered ${response.status}: ${detailOf(response, body)}`);
+      throw new Failure(detailOf(response, body));
     }
     const documents = parseResponse(body, requests.length);
     this.sizer.record(requests.length, performance.now() - startedAt);
@@ -156,12 +163,10 @@ function parseResponse(body, expected) {
   try {
     documents = readDocuments(body);
   } catch (cause) {
-    throw new Failure('The response cannot be read. Is another program running at the address of the server?', {
-      cause,
-    });
+    throw new Failure(UNREADABLE, { cause });
   }
   if (documents.length !== expected) {
-    throw new Failure(`The server returned ${documents.length} results for ${expected} chunks.`);
+    throw new Failure(UNREADABLE);
   }
   return documents;
 }
@@ -170,8 +175,8 @@ function detailOf(response, body) {
   try {
     const type = response.headers.get('Content-Type') ?? '';
     const problem = type.includes('bson') ? readDocuments(body)[0] : JSON.parse(new TextDecoder().decode(body));
-    return problem.detail ?? response.statusText;
+    return messageOf({ ...problem, status: response.status });
   } catch {
-    return response.statusText || 'no reason given';
+    return messageOf({ status: response.status });
   }
 }

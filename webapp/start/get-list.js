@@ -3,7 +3,8 @@
 import { MAX_CHUNK_BYTES } from './chunk-id.js';
 import { csrfToken } from '../shared/http.js';
 import { Row } from '../shared/transfer/row.js';
-import { bytes, count } from '../shared/format.js';
+import { bytes } from '../shared/format.js';
+import { t } from '../shared/language.js';
 
 export class GetList {
   #busy = 0;
@@ -20,7 +21,7 @@ export class GetList {
   open(manifest) {
     const reading = new Row(manifest.name, manifest.size);
     this.list.prepend(reading.root);
-    reading.show('queued', 'Reading');
+    reading.show('queued', t('Reading'));
     const worker = new Worker(new URL('get-worker.js', import.meta.url), { type: 'module' });
     let gets = [];
     worker.addEventListener('message', ({ data: message }) => {
@@ -36,7 +37,7 @@ export class GetList {
       }
     });
     worker.addEventListener('error',
-      () => reading.end('failed', 'The page’s worker could not be started. Reload the page.'));
+      () => reading.end('failed', t('The page’s worker could not be started. Reload the page.')));
     worker.postMessage({ type: 'open', file: manifest });
   }
 
@@ -45,10 +46,11 @@ export class GetList {
     const get = { worker, file, index, row: new Row(file.name, length) };
     this.list.prepend(get.row.root);
     const unchecked = file.unverifiable > 0
-      ? ` · ${count(file.unverifiable)} chunks cannot be checked: the .apidrive file has no digests`
-      : '';
-    get.row.show('ready', `${bytes(length)}${unchecked}`);
-    this.#ready(get, 'Get file');
+      && t('{count, plural, one {# part} other {# parts}} cannot be checked: the .apidrive file has no digests', {
+        count: file.unverifiable,
+      });
+    get.row.show('ready', [bytes(length), unchecked].filter(Boolean).join(' · '));
+    this.#ready(get, t('Get file'));
     return get;
   }
 
@@ -92,14 +94,14 @@ export class GetList {
     }
     if (message.type === 'failed') {
       get.row.end('failed', message.reason);
-      this.#ready(get, 'Try again');
+      this.#ready(get, t('Try again'));
     } else if (message.isSaved) {
-      get.row.end('done', 'Saved and checked');
+      get.row.end('done', t('Saved and checked'));
       get.row.actions(get.row.removeAction);
     } else {
-      get.row.end('done', 'Downloaded and checked');
+      get.row.end('done', t('Downloaded and checked'));
       get.row.actions({
-        label: 'Save again',
+        label: t('Save again'),
         href: URL.createObjectURL(message.file),
         download: safeFileName(get.file.name),
       }, get.row.removeAction);
@@ -110,5 +112,5 @@ export class GetList {
 
 /** Sanitizes an untrusted file name from a manifest, so that it cannot be a path. */
 function safeFileName(name) {
-  return name.replace(/[/\\\p{Cc}]/gu, '_').replace(/^\.+$/, '_') || 'file';
+  return name.replace(/[/\\\p{Cc}]/gu, '_').replace(/^\.+$/, '_') || t('File');
 }

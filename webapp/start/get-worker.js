@@ -3,10 +3,12 @@
 
 import { idRequest } from './bson.js';
 import { digestOf } from '../shared/digest.js';
-import { BatchSizer, Route } from './batch.js';
-import { Failure } from '../shared/transfer/failure.js';
+import { BatchSizer, Route, messageOf } from './batch.js';
+import { Failure, reasonOf } from '../shared/transfer/failure.js';
+import { list } from '../shared/format.js';
 import { Gate } from '../shared/transfer/gate.js';
 import { useCsrf } from '../shared/http.js';
+import { t } from '../shared/language.js';
 import { readManifest } from './manifest-reader.js';
 import { Reporter } from './reporter.js';
 import { openSink } from './sinks.js';
@@ -66,14 +68,17 @@ class Get {
     const results = await this.retrieve.post(orders.map((order) => [idRequest(this.manifest.id(order))]));
     return Promise.all(results.map(async (result, i) => {
       if (result.status === 404) {
-        throw new Missing(result.detail);
+        throw new Missing(messageOf(result));
       }
       if (result.status !== undefined) {
-        throw new Failure(`The server did not send a chunk: ${result.detail}`);
+        throw new Failure(messageOf(result));
       }
       if (!this.manifest.accepts(orders[i], result.data.length, await digestOf(result.data))) {
-        throw new Failure(`Chunk ${orders[i]} is damaged: it is not what the .apidrive file describes. `
-          + `Nothing was saved.`);
+        throw new Failure(
+          t('Part {number} is damaged: it is not what the .apidrive file describes. Nothing was saved.', {
+            number: orders[i],
+          }),
+        );
       }
       return result.data;
     }));
@@ -89,15 +94,15 @@ class Get {
     }
     const others = this.manifest.servers().filter((server) => server !== self.location.origin);
     const summary = missing === 0
-      ? `A chunk is missing: ${first.message}.`
-      : `${missing.toLocaleString('en-GB')} of ${this.manifest.count.toLocaleString('en-GB')} chunks `
-        + `(${(100 * missing / this.manifest.count).toFixed(1)} %) are not on this server: `
-        + `they expired, are damaged, or were never stored here.`;
-    return `${summary} ${
-      others.length > 0
-        ? `They may be on ${others.join(', ')}. To ask all servers, run: java -jar apidrive.war get FILE.apidrive`
-        : 'The .apidrive file names no other server. If you still have the file, store it again.'
-    }`;
+      ? first.message
+      : t('{missing} of {count, plural, one {# part} other {# parts}} are not on this server: they '
+        + 'expired, are damaged, or were never stored here.', { missing, count: this.manifest.count });
+    const advice = others.length > 0
+      ? t('They may be on {servers}. To ask all servers, run: java -jar apidrive.war get FILE.apidrive', {
+        servers: list(others),
+      })
+      : t('The .apidrive file names no other server. If you still have the file, store it again.');
+    return `${summary} ${advice}`;
   }
 }
 
@@ -120,7 +125,7 @@ async function open(file) {
   } catch (failure) {
     self.postMessage({
       type: 'unreadable',
-      reason: failure instanceof Failure ? failure.message : `Unexpected error: ${failure}`,
+      reason: reasonOf(failure),
     });
   }
 }
@@ -142,7 +147,7 @@ async function get(index, handle) {
       type: 'failed',
       reason: failure instanceof Failure
         ? failure.message
-        : `The file could not be written: ${failure.message ?? failure}`,
+        : t('The file could not be written: {error}', { error: failure.message ?? failure }),
     });
   }
 }

@@ -5,6 +5,7 @@
 import { DIGEST_BYTES } from '../shared/digest.js';
 import { ID_BYTES, MAX_CHUNK_BYTES, equal, idOf, isDerived, parseId } from './chunk-id.js';
 import { fromHex } from '../shared/hex.js';
+import { t } from '../shared/language.js';
 import { Failure } from '../shared/transfer/failure.js';
 
 const MAX_ENTRY_CHARS = 1 << 20; // characters
@@ -28,17 +29,16 @@ class Entries {
     const order = members.get('order');
     const size = members.get('size') ?? -1;
     const digest = members.get('digest') ?? null;
-    check(id, 'an entry has no Id that is a GUID');
-    check(Number.isInteger(order) && order >= 0, 'an entry has no Order that is a non-negative integer');
-    check(Number.isInteger(size) && size >= -1 && size <= MAX_CHUNK_BYTES,
-      `the chunk of order ${order} has a Size other than 0 to ${MAX_CHUNK_BYTES}`);
-    check(digest === null || /^[0-9a-f]{64}$/i.test(digest),
-      `the chunk of order ${order} has a Digest that is not a SHA-256`);
+    const invalid = (member) => () => t('An entry has no valid {member}.', { member });
+    check(id, invalid('Id'));
+    check(Number.isInteger(order) && order >= 0, invalid('Order'));
+    check(Number.isInteger(size) && size >= -1 && size <= MAX_CHUNK_BYTES, invalid('Size'));
+    check(digest === null || /^[0-9a-f]{64}$/i.test(digest), invalid('Digest'));
     const urls = [...members.keys()].filter((name) => /^url\d{1,6}$/.test(name)).map((name) => members.get(name))
       .filter((url) => typeof url === 'string' && url.trim() !== '');
-    check(urls.length > 0, `the chunk of order ${order} has no URL`);
+    check(urls.length > 0, invalid('URL'));
     urls.forEach((url) =>
-      check(/^https?:\/\//i.test(url) && URL.canParse(url), `'${url}' is not an http or https URL`)
+      check(/^https?:\/\//i.test(url) && URL.canParse(url), () => t('“{url}” is not an http or https URL.', { url }))
     );
     this.#grow();
     this.orders[this.count] = order;
@@ -47,7 +47,7 @@ class Entries {
     if (digest !== null) {
       const bytes = fromHex(digest);
       check(!isDerived(id) || equal(idOf(bytes), id),
-        `the chunk of order ${order} has an Id that does not match its Digest`);
+        () => t('Part {order} has an Id that does not match its Digest.', { order }));
       this.digests.set(bytes, this.count * DIGEST_BYTES);
       this.isDigested[this.count] = 1;
     }
@@ -82,8 +82,7 @@ export class Manifest {
     for (const entry of indices) {
       const order = entries.orders[entry];
       check(order < this.count && this.#entryOf[order] === -1,
-        `in '${name}' an order is missing or appears twice: `
-          + `${this.count} chunks need the orders 0 to ${this.count - 1}`);
+        () => t('In “{name}”, a part is missing or appears twice.', { name }));
       this.#entryOf[order] = entry;
     }
   }
@@ -159,16 +158,16 @@ export async function readManifest(file) {
   } catch (cause) {
     throw cause instanceof Failure
       ? cause
-      : new Failure(`This is not an .apidrive file: it is not JSON (${cause.message}).`, { cause });
+      : new Failure(t('This is not an .apidrive file: it is not JSON.'), { cause });
   }
   check(skeleton !== null && typeof skeleton === 'object' && !Array.isArray(skeleton) && Object.keys(skeleton)
-    .length > 0, 'it names no file');
+    .length > 0, () => t('It names no file.'));
   const files = Object.entries(skeleton).map(([name, indices]) => {
     check(Array.isArray(indices) && indices.every(Number.isInteger),
-      `the value of '${name}' is not an array of chunks`);
+      () => t('The value of “{name}” is not a list of parts.', { name }));
     return new Manifest(name, entries, indices);
   });
-  check(files.reduce((sum, one) => sum + one.count, 0) === entries.count, 'a file name appears twice');
+  check(files.reduce((sum, one) => sum + one.count, 0) === entries.count, () => t('A file name appears twice.'));
   return files;
 }
 
@@ -196,7 +195,7 @@ async function skeletonOf(file, onEntry) {
           skeleton += text.slice(from, i);
           from = i;
         }
-        check(++depth < 64, 'it is nested too deeply');
+        check(++depth < 64, () => t('It is nested too deeply.'));
       } else if (character === '}' || character === ']') {
         depth--;
         if (depth === ENTRY_DEPTH && character === '}') {
@@ -209,7 +208,7 @@ async function skeletonOf(file, onEntry) {
     }
     if (depth > ENTRY_DEPTH) {
       entry += text.slice(from);
-      check(entry.length < MAX_ENTRY_CHARS, 'an entry is far too long');
+      check(entry.length < MAX_ENTRY_CHARS, () => t('An entry is far too long.'));
     } else {
       skeleton += text.slice(from);
     }
@@ -217,8 +216,9 @@ async function skeletonOf(file, onEntry) {
   return skeleton;
 }
 
-function check(condition, problem) {
+/** `describe` returns a sentence. It is a function, because a manifest has up to a million entries. */
+function check(condition, describe) {
   if (!condition) {
-    throw new Failure(`This .apidrive file cannot be used: ${problem}.`);
+    throw new Failure([t('This .apidrive file cannot be used.'), describe()].join(' '));
   }
 }

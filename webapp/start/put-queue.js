@@ -3,6 +3,7 @@
 import { csrfToken } from '../shared/http.js';
 import { Row } from '../shared/transfer/row.js';
 import { bytes } from '../shared/format.js';
+import { t } from '../shared/language.js';
 
 export class PutQueue {
   #queue = [];
@@ -26,8 +27,8 @@ export class PutQueue {
   }
 
   #enqueue(put) {
-    put.row.show('queued', `${bytes(put.file.size)} · in the queue`);
-    put.row.actions({ label: 'Cancel', icon: 'remove', act: () => this.#remove(put) });
+    put.row.show('queued', t('{size} · in the queue', { size: bytes(put.file.size) }));
+    put.row.actions({ label: t('Cancel'), icon: 'remove', act: () => this.#remove(put) });
     this.#queue.push(put);
     this.#advance();
   }
@@ -45,9 +46,11 @@ export class PutQueue {
     this.#current = put;
     put.worker = new Worker(new URL('put-worker.js', import.meta.url), { type: 'module' });
     put.worker.addEventListener('message', ({ data }) => this.#onMessage(put, data));
-    put.worker.addEventListener('error',
-      () =>
-        this.#onMessage(put, { type: 'failed', reason: 'The page’s worker could not be started. Reload the page.' }));
+    put.worker.addEventListener('error', () =>
+      this.#onMessage(put, {
+        type: 'failed',
+        reason: t('The page’s worker could not be started. Reload the page.'),
+      }));
     const send = (type) => () => put.worker.postMessage({ type });
     put.row.run({ pause: send('pause'), resume: send('resume'), cancel: () => this.#end(put) });
     put.worker.postMessage({ type: 'put', file: put.file, csrf: csrfToken() });
@@ -65,11 +68,13 @@ export class PutQueue {
       put.row.advance(message.done, message.waiting);
     } else if (message.type === 'done') {
       this.unsaved++;
-      const known = put.known > 0 ? ` (${bytes(put.known)} were already stored)` : '';
-      put.row.end('done', `Stored${known}. Without its .apidrive file you cannot get it back.`);
+      const stored = put.known > 0
+        ? t('Stored ({size} were already stored).', { size: bytes(put.known) })
+        : t('Stored.');
+      put.row.end('done', [stored, t('Without its .apidrive file you cannot get it back.')].join(' '));
       let isSaved = false;
       put.row.actions({
-        label: 'Save .apidrive file',
+        label: t('Save .apidrive file'),
         kind: 'primary',
         href: URL.createObjectURL(message.manifest),
         download: `${put.file.name}.apidrive`,
@@ -81,7 +86,7 @@ export class PutQueue {
       this.#end(put);
     } else {
       put.row.end('failed', message.reason);
-      put.row.actions({ label: 'Try again', act: () => this.#enqueue(put) }, put.row.removeAction);
+      put.row.actions({ label: t('Try again'), act: () => this.#enqueue(put) }, put.row.removeAction);
       this.#end(put);
     }
   }

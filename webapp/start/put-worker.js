@@ -3,11 +3,12 @@
 
 import { MAX_CHUNK_BYTES, idOf } from './chunk-id.js';
 import { idRequest, storeRequest } from './bson.js';
-import { BatchSizer, Route } from './batch.js';
-import { Failure } from '../shared/transfer/failure.js';
+import { BatchSizer, Route, messageOf } from './batch.js';
+import { Failure, reasonOf } from '../shared/transfer/failure.js';
 import { Gate } from '../shared/transfer/gate.js';
 import { useCsrf } from '../shared/http.js';
 import { DIGEST_BYTES, digestOf } from '../shared/digest.js';
+import { t } from '../shared/language.js';
 import { Replicas } from './replicas.js';
 import { manifestOf } from './manifest-writer.js';
 import { Reporter } from './reporter.js';
@@ -57,7 +58,7 @@ class Put {
       bytes = new Uint8Array(await this.file.slice(from * MAX_CHUNK_BYTES, until * MAX_CHUNK_BYTES).arrayBuffer());
     } catch (cause) {
       throw new Failure(
-        'This cannot be read: it is a folder, or the file was changed or moved. Choose the file again.',
+        t('This cannot be read: it is a folder, or the file was changed or moved. Choose the file again.'),
         { cause },
       );
     }
@@ -94,10 +95,10 @@ class Put {
     const results = await this.store.post(chunks.map((chunk) => storeRequest(chunk.data)));
     results.forEach((result, i) => {
       if (result.status === NO_FREE_SLOT && !result.type?.endsWith(':quota-exceeded')) {
-        throw new Failure('This server is full. Store the file on another server, or try again later.');
+        throw new Failure(t('This server is full. Store the file on another server, or try again later.'));
       }
       if (result.status !== undefined) {
-        throw new Failure(`The server refused a chunk: ${result.detail}`);
+        throw new Failure([t('The server refused the file.'), messageOf(result)].join(' '));
       }
       this.replicas.record(chunks[i].order, result.replicas);
       this.report.add(chunks[i].data.length);
@@ -120,7 +121,7 @@ self.addEventListener('message', async ({ data: message }) => {
     gate.cancel();
     put.report.end({
       type: 'failed',
-      reason: failure instanceof Failure ? failure.message : `Unexpected error: ${failure}`,
+      reason: reasonOf(failure),
     });
   }
 });

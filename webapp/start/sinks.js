@@ -1,5 +1,6 @@
 // Destinations of a download. Each has write, abort, and end, which returns the result for the page.
 
+import { t } from '../shared/language.js';
 import { Failure } from '../shared/transfer/failure.js';
 
 const FOLDER = 'apidrive'; // in the origin private file system
@@ -14,8 +15,8 @@ export async function openSink(handle, length) {
     return PrivateSink.open(length);
   }
   if (length !== null && length > MAX_IN_MEMORY) {
-    throw new Failure('Over plain http your browser can save at most 2 GB. '
-      + 'Open this page over https, or use the command line: java -jar apidrive.war get FILE.apidrive');
+    throw new Failure(t('Over plain http your browser can save at most 2 GB. '
+      + 'Open this page over https, or use the command line: java -jar apidrive.war get FILE.apidrive'));
   }
   return new MemorySink();
 }
@@ -46,8 +47,8 @@ class PrivateSink {
     const { quota = Infinity, usage = 0 } = await navigator.storage.estimate();
     if (length !== null && length > quota - usage) {
       throw new Failure(
-        'Your browser does not have enough space for the file. Free some disk space, or use the command line: '
-          + 'java -jar apidrive.war get FILE.apidrive',
+        t('Your browser does not have enough room for the file. Make room on your disk, or use the command line: '
+          + 'java -jar apidrive.war get FILE.apidrive'),
       );
     }
     const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle(FOLDER, { create: true });
@@ -89,7 +90,7 @@ class MemorySink {
   async write(data) {
     this.#length += data.length;
     if (this.#length > MAX_IN_MEMORY) {
-      throw new Failure('Over plain http your browser can save at most 2 GB. Open this page over https.');
+      throw new Failure(t('Over plain http your browser can save at most 2 GB. Open this page over https.'));
     }
     this.#parts.push(new Blob([data]));
   }

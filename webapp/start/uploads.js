@@ -1,7 +1,7 @@
 // "Your uploads": running uploads, and the links of finished ones, including those of earlier visits.
 
 import { copyWithFeedback } from '../shared/copy.js';
-import { Failure } from '../shared/transfer/failure.js';
+import { reasonOf } from '../shared/transfer/failure.js';
 import { add, finished, forget, isSame } from './finished.js';
 import { button } from '../shared/forms.js';
 import { Cancelled } from '../shared/transfer/gate.js';
@@ -10,7 +10,8 @@ import { MAX_FILES_IN_LINK, exists, link, remove } from '../shared/object.js';
 import { Row } from '../shared/transfer/row.js';
 import { toast } from '../shared/toast.js';
 import { Upload } from '../shared/transfer/upload.js';
-import { bytes, date, plural, until } from '../shared/format.js';
+import { bytes, date, until } from '../shared/format.js';
+import { t } from '../shared/language.js';
 
 const MAX_CONCURRENT = 3; // a browser opens six connections to a server; the rest is for the page
 const DAY = 86_400_000; // ms
@@ -43,7 +44,7 @@ export function showEarlier() {
   const more = document.getElementById('earlier');
   earlier.slice(0, EARLIER).forEach(showAgain);
   more.hidden = earlier.length <= EARLIER;
-  more.textContent = `Show ${earlier.length - EARLIER} more`;
+  more.textContent = t('Show {count} more', { count: earlier.length - EARLIER });
   more.addEventListener('click', () => {
     more.hidden = true;
     earlier.slice(EARLIER).forEach(showAgain);
@@ -57,9 +58,9 @@ copyAll.addEventListener('click', () => {
 });
 
 function enqueue(item) {
-  item.row.show('queued', `${bytes(item.file.size)} · in the queue`);
+  item.row.show('queued', t('{size} · in the queue', { size: bytes(item.file.size) }));
   item.row.actions({
-    label: 'Cancel',
+    label: t('Cancel'),
     icon: 'remove',
     act: () => {
       queue = queue.filter((other) => other !== item);
@@ -88,12 +89,12 @@ async function run(item) {
     rowsOf((other) => isSame(other, entry)).forEach(drop);
     add(entry);
     showLink(row, entry);
-    row.announce('uploaded');
+    row.announce(t('uploaded'));
     uploaded.push(entry);
   } catch (failure) {
     if (!(failure instanceof Cancelled)) {
-      row.end('failed', failure instanceof Failure ? failure.message : `Unexpected error: ${failure}`);
-      row.actions({ label: 'Try again', act: () => enqueue(item) }, row.removeAction);
+      row.end('failed', reasonOf(failure));
+      row.actions({ label: t('Try again'), act: () => enqueue(item) }, row.removeAction);
     }
   }
   running--;
@@ -107,8 +108,8 @@ async function run(item) {
 function showResult(ids) {
   const isAlbum = ids.length > 1 && ids.length <= MAX_FILES_IN_LINK;
   const copy = ({ currentTarget }) => copyWithFeedback(currentTarget, link(ids.join(',')));
-  toast(`${plural(ids.length, 'file')} uploaded.`, {
-    extra: isAlbum && button('Copy as one link', copy, 'quiet'),
+  toast(t('{count, plural, one {# file} other {# files}} uploaded.', { count: ids.length }), {
+    extra: isAlbum && button(t('Copy as one link'), copy, 'quiet'),
     stays: isAlbum,
   });
 }
@@ -124,10 +125,11 @@ function showLink(row, entry) {
   entries.set(row, entry);
   row.link(address);
   row.warn(windowsWarning(entry.name));
-  row.show('done', `${until(entry.endsAt) ?? 'until deleted'} · ${bytes(entry.size)}`,
-    ` · uploaded ${date(entry.at)} · ${address.replace(/^https?:\/\//, '')}`);
-  row.actions({ label: 'Copy link', act: ({ currentTarget }) => copyWithFeedback(currentTarget, address) }, {
-    label: 'Delete',
+  const end = until(entry.endsAt) ?? t('until deleted');
+  const start = t('uploaded {date}', { date: date(entry.at) });
+  row.show('done', `${end} · ${bytes(entry.size)}`, ` · ${start} · ${address.replace(/^https?:\/\//, '')}`);
+  row.actions({ label: t('Copy link'), act: ({ currentTarget }) => copyWithFeedback(currentTarget, address) }, {
+    label: t('Delete'),
     icon: 'delete',
     act: () => confirmDelete(row, entry),
   });
@@ -139,8 +141,8 @@ async function showAgain(entry) {
   showLink(row, entry);
   if (!await exists(entry.id)) {
     row.link(null);
-    row.show('gone', 'Deleted: the file is no longer on the server');
-    row.actions({ label: 'Remove from list', icon: 'remove', act: () => drop(row) });
+    row.show('gone', t('Deleted: the file is no longer on the server'));
+    row.actions({ label: t('Remove from list'), icon: 'remove', act: () => drop(row) });
   }
 }
 
@@ -161,10 +163,10 @@ function confirmDelete(row, entry) {
 async function erase(row, entry) {
   try {
     await remove(entry.id);
-    row.announce('deleted');
+    row.announce(t('deleted'));
     rowsOf((other) => other.id === entry.id).forEach(drop);
   } catch (failure) {
-    row.end('failed', `Not deleted: ${failure.message}`);
+    row.end('failed', [t('Not deleted.'), failure.message].join(' '));
   }
 }
 

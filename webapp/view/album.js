@@ -2,6 +2,7 @@
 
 import { el } from '../shared/dom.js';
 import { bytes } from '../shared/format.js';
+import { t } from '../shared/language.js';
 import { NotFound, address, describe } from '../shared/object.js';
 import { Row } from '../shared/transfer/row.js';
 import { openViewer } from '../shared/viewer.js';
@@ -22,7 +23,7 @@ export async function describeAll(ids) {
 
 /** An object in the form that preview.js takes. */
 export const fileOf = ({ name, size, type, encoding, url }) => ({
-  Name: name ?? 'A file without a name',
+  Name: name ?? t('A file without a name'),
   Size: size,
   MediaType: type,
   ContentEncoding: encoding,
@@ -44,8 +45,8 @@ export function album(objects) {
     const row = new Row(Name, Size);
     row.link(`#${objects[index].id}`);
     row.show('done', Size === null ? '' : bytes(Size));
-    row.actions({ label: 'View', act: () => openViewer(files, index) }, {
-      label: 'Download',
+    row.actions({ label: t('View'), act: () => openViewer(files, index) }, {
+      label: t('Download'),
       icon: 'download',
       href: `${address(objects[index].id)}?download`,
       download: Name,

@@ -1,12 +1,14 @@
 // Shows the files whose ids are in the URL fragment, separated by commas.
 
+import { driveName } from '../shared/brand.js';
 import { copyWithFeedback } from '../shared/copy.js';
 import { SignedOut } from '../shared/transfer/failure.js';
 import { MAX_FILES_IN_LINK, NotFound, address, isId, link } from '../shared/object.js';
 import { preview } from '../shared/preview.js';
 import { showSession } from '../shared/session.js';
 import { TransientError } from '../shared/transfer/tus.js';
-import { bytes, plural } from '../shared/format.js';
+import { bytes } from '../shared/format.js';
+import { t } from '../shared/language.js';
 import { album, describeAll, downloadAll, fileOf } from './album.js';
 import { details } from './details.js';
 
@@ -26,12 +28,13 @@ async function show() {
   byId('stage').replaceChildren();
   /** @type {HTMLDialogElement} */ (document.querySelector('.viewer'))?.close();
   if (location.hash === '') {
-    showError('No file in this link',
-      'The part that names the file is missing. Copy the whole link and open it again.');
+    showError(t('No file in this link'),
+      t('The part that names the file is missing. Copy the whole link and open it again.'));
   } else if (!ids.every(isId) || ids.length > MAX_FILES_IN_LINK) {
-    showError('This link is not valid', 'Part of it was changed or cut off. Copy it again, or ask the sender for it.');
+    showError(t('This link is not valid'),
+      t('Part of it was changed or cut off. Copy it again, or ask the sender for it.'));
   } else {
-    title('A shared file', 'Loading …');
+    title(t('A shared file'), t('Loading…'));
     try {
       const objects = await describeAll(ids);
       if (render === latestRender) {
@@ -63,7 +66,10 @@ async function present(object, render) {
 
 function presentAlbum(objects, missing) {
   const size = bytes(objects.reduce((sum, object) => sum + object.size, 0));
-  title(plural(objects.length, 'shared file'), missing > 0 ? `${size} · ${missing} more deleted or expired` : size);
+  title(t('{count, plural, one {# shared file} other {# shared files}}', { count: objects.length }),
+    missing > 0
+      ? t('{size} · {missing, plural, one {# more} other {# more}} deleted or expired', { size, missing })
+      : size);
   byId('stage').replaceChildren(album(objects));
   byId('actions').hidden = false;
   byId('stage').hidden = false;
@@ -71,15 +77,15 @@ function presentAlbum(objects, missing) {
 
 function explain(failure) {
   if (failure instanceof NotFound) {
-    showError('This file is gone', 'It was deleted or has expired. Ask the sender to upload it again.');
+    showError(t('This file is gone'), t('It was deleted or has expired. Ask the sender to upload it again.'));
   } else if (failure instanceof SignedOut) {
-    showError('Sign in to open this file', 'On this server, only people with an account can open it.');
+    showError(t('Sign in to open this file'), t('On this server, only people with an account can open it.'));
     byId('sign-in').setAttribute('href', `../account/#back/view/${location.hash.slice(1)}`);
     byId('sign-in').hidden = false;
     byId('home').hidden = true;
   } else {
-    showError('This file cannot be loaded now',
-      failure instanceof TransientError ? `Try again in a moment: ${failure.message}.` : failure.message);
+    showError(t('This file cannot be loaded now'),
+      failure instanceof TransientError ? [failure.message, t('Try again in a moment.')].join(' ') : failure.message);
     byId('again').hidden = false;
   }
 }
@@ -91,7 +97,7 @@ function showError(name, reason) {
 
 function title(name, about) {
   byId('name').textContent = name;
-  document.title = `${name} · API Drive`;
+  document.title = `${name} · ${driveName}`;
   byId('about').textContent = about;
 }
 

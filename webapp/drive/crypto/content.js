@@ -3,6 +3,7 @@
 
 import { fileDigest } from '../../shared/digest.js';
 import { fromHex, toHex } from '../../shared/hex.js';
+import { t } from '../../shared/language.js';
 import { OVERHEAD, SALT_BYTES, createSealer, derive, join, sha256, utf8 } from './sealer.js';
 
 const MEDIA_TYPE = 'application/vnd.apidrive.encrypted';
@@ -94,7 +95,7 @@ export async function decrypt(key, stream, type) {
 
 function authentic(plain) {
   if (!plain) {
-    throw new Error('The file cannot be decrypted. It was damaged or changed on the server.');
+    throw new Error(t('The file cannot be decrypted. It was damaged or changed on the server.'));
   }
   return plain;
 }

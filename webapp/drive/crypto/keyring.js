@@ -3,6 +3,7 @@
 
 import { learnNames } from '../../shared/display-names.js';
 import { drive, send } from '../../shared/http.js';
+import { t } from '../../shared/language.js';
 import * as envelopes from './account-key.js';
 import { KEY_BYTES, fromBase64, random, toBase64 } from './sealer.js';
 import { spaceKey } from './space-key.js';
@@ -51,7 +52,7 @@ export function stateOf(space) {
 export function keyOf({ Space }) {
   const state = stateOf(Space);
   if (state !== 'plain' && state !== 'open') {
-    throw new Error('These files are encrypted. Open this space in the sidebar to unlock them.');
+    throw new Error(t('These files are encrypted. Open them in the sidebar to unlock them.'));
   }
   return state === 'open' ? keys.get(Space) : null;
 }
@@ -71,13 +72,14 @@ export function forget(space) {
 }
 
 export async function unlock(password) {
-  own = await openOwn('ByPassword', envelopes.password(password), 'That is not your encryption password. Try again.');
+  own = await openOwn('ByPassword', envelopes.password(password),
+    t('That is not your encryption password. Try again.'));
   await openEnvelopes();
 }
 
 export async function recover(recoveryKey, password) {
   own = await openOwn('ByRecoveryKey', envelopes.recoveryKey(recoveryKey),
-    'That is not your recovery key. It begins with RK-. Try again.');
+    t('That is not your recovery key. It begins with RK-. Try again.'));
   await changePassword(password);
 }
 

@@ -1,6 +1,7 @@
 // The key of an encrypted space, and the encryption of names.
 
 import { toHex } from '../../shared/hex.js';
+import { t } from '../../shared/language.js';
 import { NO_SALT, createSealer, derive, fromBase64, join, toBase64, toBase64Url, utf8 } from './sealer.js';
 
 const KEY_ID_BYTES = 16;
@@ -18,7 +19,9 @@ export async function spaceKey(secret) {
   async function encryptName(name) {
     const bytes = utf8(name);
     if (bytes.length > MAX_NAME_BYTES) {
-      throw new Error(`In an encrypted space, a name has at most ${MAX_NAME_BYTES} bytes.`);
+      throw new Error(
+        t('The name of an encrypted file or folder has at most {count} bytes.', { count: MAX_NAME_BYTES }),
+      );
     }
     const padding = new Uint8Array((NAME_BLOCK_BYTES - bytes.length % NAME_BLOCK_BYTES) % NAME_BLOCK_BYTES);
     return toBase64Url(await names.seal(NO_CONTEXT, join(bytes, padding))) + suffix;

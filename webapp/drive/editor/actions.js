@@ -1,6 +1,7 @@
 // The actions that open the editor.
 
 import { el } from '../../shared/dom.js';
+import { t } from '../../shared/language.js';
 import { isText } from '../../shared/preview/kinds.js';
 import { may } from '../account.js';
 import { childOf } from '../api.js';
@@ -28,8 +29,8 @@ export const updateEditor = (items) => editor?.updateLock(items);
 
 /** Asks for a name, creates an empty file, and opens the editor. */
 export async function createTextFile(folder) {
-  const notes = [el('p', { class: 'soft' }, 'End the name with .md for Markdown.')];
-  const created = await askName({ title: 'New text file', label: 'Create', notes }, async (name) => {
+  const notes = [el('p', { class: 'soft' }, t('End the name with .md for Markdown.'))];
+  const created = await askName({ title: t('New text file'), label: t('Create'), notes }, async (name) => {
     const Name = isText({ Name: name, MediaType: '' }) ? name : `${name}.txt`;
     const file = { ...childOf(folder, Name), Name };
     await createEmpty(file);

@@ -5,6 +5,7 @@ import { isInTheWay, lockText } from '../../shared/file-lock.js';
 import { sentence } from '../../shared/format.js';
 import { button, iconButton, openDialog } from '../../shared/forms.js';
 import { helpFor } from '../../shared/help.js';
+import { t } from '../../shared/language.js';
 import { temporaryUrl } from '../../shared/preview/source.js';
 import { TextFile } from './text-file.js';
 
@@ -14,16 +15,22 @@ export class Editor {
   #saving = Promise.resolve();
   #lifetime = new AbortController();
   #name = el('h2');
-  #status = el('small', { role: 'status' }, 'Loading …');
+  #status = el('small', { role: 'status' }, t('Loading…'));
   #lockNotice = el('div', { class: 'notice', role: 'status' });
   #notice = el('div', { class: 'notice', role: 'alert' });
   #saveButton = el('button', { type: 'button', class: 'button primary', hidden: true, click: () => this.#save() },
-    'Save');
+    t('Save'));
   // Some browsers send the text to their maker to check its spelling.
-  #area = el('textarea', { 'aria-label': 'Text', spellcheck: 'false', hidden: true, input: () => this.#showState() });
-  #dialog = el('dialog', { class: 'viewer editor', 'aria-label': 'Editor' },
+  #area = el('textarea', {
+    'aria-label': t('Text'),
+    spellcheck: 'false',
+    hidden: true,
+    input: () => this.#showState(),
+  });
+  #dialog = el('dialog', { class: 'viewer editor', 'aria-label': t('Text editor') },
     el('div', { class: 'viewer-bar' }, el('div', {}, this.#name, this.#status), this.#saveButton,
-      iconButton('remove', 'Close', 'editor', () => this.#closeOrAsk())), this.#lockNotice, this.#notice, this.#area);
+      iconButton('remove', t('Close'), t('editor'), () => this.#closeOrAsk())), this.#lockNotice, this.#notice,
+    this.#area);
   closed = new Promise((resolve) => {
     this.#lifetime.signal.addEventListener('abort', resolve);
   });
@@ -37,7 +44,7 @@ export class Editor {
     document.body.append(this.#dialog);
     this.#dialog.showModal();
     TextFile.load(item).then((file) => this.#show(file), (failure) => {
-      this.#status.textContent = 'Cannot be edited';
+      this.#status.textContent = t('Cannot be edited');
       this.#notice.textContent = sentence(failure.message);
     });
   }
@@ -63,14 +70,17 @@ export class Editor {
 
   #showState() {
     this.#name.textContent = this.#file.name;
-    this.#status.textContent = this.#isChanged ? 'Not saved yet' : 'Saved';
+    this.#status.textContent = this.#isChanged ? t('Not saved yet') : t('Saved');
     this.#showLock();
   }
 
   #showLock() {
     const { lock } = this.#file;
     replaceIfChanged(this.#lockNotice,
-      lock && `${lockText(lock)}.${isInTheWay(lock) ? ' Until it is unlocked, you cannot save changes.' : ''}`);
+      lock
+        && [`${lockText(lock)}.`, isInTheWay(lock) && t('Until it is unlocked, you cannot save changes.')].filter(
+          Boolean,
+        ).join(' '));
   }
 
   #handleKey(event) {
@@ -90,18 +100,20 @@ export class Editor {
   }
 
   async #write() {
-    this.#status.textContent = 'Saving …';
+    this.#status.textContent = t('Saving …');
     const { name } = this.#file;
     try {
       await this.#file.save(this.#area.value, ({ waiting }) => {
-        this.#status.textContent = waiting ? `Not saved yet: ${waiting.reason}. Trying again …` : 'Saving …';
+        this.#status.textContent = waiting
+          ? [t('Not saved yet.'), waiting.reason, t('Trying again …')].join(' ')
+          : t('Saving …');
       });
       this.#notice.textContent = this.#file.name === name
         ? ''
-        : `Both are kept. Your text is saved as “${this.#file.name}”.`;
+        : t('Both are kept. Your text is saved as “{name}”.', { name: this.#file.name });
     } catch (failure) {
-      this.#notice.replaceChildren(`Your text is not saved. ${sentence(failure.message)}`, helpFor(failure) ?? '',
-        button('Download my text', () => this.#download()));
+      this.#notice.replaceChildren([t('Your text is not saved.'), sentence(failure.message)].join(' '),
+        helpFor(failure) ?? '', button(t('Download my text'), () => this.#download()));
     }
     this.#showState();
   }
@@ -117,15 +129,16 @@ export class Editor {
       return;
     }
     this.#dialog.showModal(); // the Back gesture of a phone has closed it already
-    const question = openDialog('Save your changes?');
+    const question = openDialog(t('Save your changes?'));
     const answer = (label, kind, act) =>
       button(label, () => {
         question.close();
         act();
       }, kind);
-    question.show(el('p', {}, `Your changes to “${this.#file.name}” are not saved yet.`),
-      el('div', { class: 'buttons' }, answer('Keep editing', 'quiet', () => this.#area.focus()),
-        answer('Discard', 'danger', () => this.#close()), answer('Save', 'primary', () => this.#saveAndClose())));
+    question.show(el('p', {}, t('Your changes to “{name}” are not saved yet.', { name: this.#file.name })),
+      el('div', { class: 'buttons' }, answer(t('Keep editing'), 'quiet', () => this.#area.focus()),
+        answer(t('Discard'), 'danger', () => this.#close()),
+        answer(t('Save'), 'primary', () => this.#saveAndClose())));
   }
 
   /** Stays open if there is a notice to read. */

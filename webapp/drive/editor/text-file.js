@@ -3,6 +3,7 @@
 import { isInTheWay } from '../../shared/file-lock.js';
 import { bytes } from '../../shared/format.js';
 import { exchange } from '../../shared/http.js';
+import { t } from '../../shared/language.js';
 import { nameOf, urlOf } from '../../shared/shares.js';
 import { Questions } from '../../shared/transfer/conflict.js';
 import { Conflict, FileUpload } from '../../shared/transfer/file-upload.js';
@@ -36,10 +37,10 @@ export class TextFile {
   static async load(item) {
     const file = await currentFile(item);
     if (file.Size > MAX_BYTES) {
-      throw new Error(`Files of more than ${bytes(MAX_BYTES)} cannot be edited here.`);
+      throw new Error(t('Files of more than {size} cannot be edited here.', { size: bytes(MAX_BYTES) }));
     }
     if (file.ContentEncoding) {
-      throw new Error('This file is stored compressed, and cannot be edited here.');
+      throw new Error(t('This file is stored compressed, and cannot be edited here.'));
     }
     const body = await (isEncrypted(file) ? decrypted(file, file.MediaType) : exchange('GET', fileUrl(file, {})));
     return new TextFile(file, decodeText(await body.arrayBuffer(), file.MediaType));
@@ -79,14 +80,14 @@ export class TextFile {
     const upload = new FileUpload({ file: this.encode(text), path: Path, tag: ETag }, targetOf(this.#file),
       onProgress);
     const mayKeepBoth = may('add', parentOf(this.#file));
-    const questions = new Questions({ mayKeepBoth, skipLabel: 'Cancel', me: account.name });
+    const questions = new Questions({ mayKeepBoth, skipLabel: t('Cancel'), me: account.name });
     const run = () =>
       upload.run().catch(async (failure) => {
         if (!(failure instanceof Conflict)) {
           throw failure;
         }
         if (!await questions.settle(failure, this.name)) {
-          throw new Error(failure.isLocked ? 'The file is locked.' : 'The file on the drive is unchanged.');
+          throw new Error(failure.isLocked ? t('The file is locked.') : t('The file on the drive is unchanged.'));
         }
         await run();
       });

@@ -1,5 +1,7 @@
 // Tells the kind of a file from its media type and its name. Clients send many types for the same kind, or none.
 
+import { t } from '../language.js';
+
 const TEXT_TYPE = /^(text\/(?!html|rtf)|application\/(json|xml|(x-)?(yaml|sh|shellscript|javascript)|sql|toml)\b)/i;
 /**
  * The first row that matches applies. Each has a kind, a pattern for types, and extensions.
@@ -21,20 +23,20 @@ const KINDS = [
   ['text', TEXT_TYPE, 'txt log json xml yml yaml toml ini conf properties sql sh py java js css go rs c h'],
 ];
 const KIND_NAMES = {
-  video: 'Video',
-  audio: 'Audio',
-  picture: 'Picture',
-  pdf: 'Document',
-  markdown: 'Text',
-  table: 'Table',
-  office: 'Document',
-  text: 'Text',
+  video: t('Video'),
+  audio: t('Audio'),
+  picture: t('Picture'),
+  pdf: t('Document'),
+  markdown: t('Text'),
+  table: t('Table'),
+  office: t('Document'),
+  text: t('Text'),
 };
 /** @type {[RegExp, string][]} */
 const OFFICE_NAMES = [
-  [/^(DOC.?|ODT)$/, 'Document'],
-  [/^(XLS.?|ODS)$/, 'Spreadsheet'],
-  [/^(PPT.?|ODP)$/, 'Presentation'],
+  [/^(DOC.?|ODT)$/, t('Document')],
+  [/^(XLS.?|ODS)$/, t('Spreadsheet')],
+  [/^(PPT.?|ODP)$/, t('Presentation')],
 ];
 
 /** Returns undefined for a file of another kind. */
@@ -48,7 +50,7 @@ export function typeName(file) {
   const extension = /.\.([a-z0-9]{1,5})$/i.exec(file.Name)?.[1].toUpperCase();
   const kind = OFFICE_NAMES.find(([pattern]) => pattern.test(extension ?? ''))?.[1] ?? KIND_NAMES[kindOf(file)];
   if (!kind) {
-    return extension ? `${extension} file` : 'File';
+    return extension ? t('{extension} file', { extension }) : t('File');
   }
   return extension ? `${kind} (${extension})` : kind;
 }

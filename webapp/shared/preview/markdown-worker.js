@@ -1,6 +1,7 @@
 // Parses Markdown with Marked, and answers with a list of nodes, or with null if it exceeds a limit. A node is a text,
 // which may have entities, or {tag, attributes, children}. All tags and names of attributes come from this file.
 
+import { t } from '../language.js';
 import { lexer } from '../../lib/marked.js';
 
 const MAX_NODES = 50_000;
@@ -36,7 +37,7 @@ const CONVERTERS = {
     element('table', [element('thead', [row('th', header)]), element('tbody', rows.map((cells) => row('td', cells)))]),
   link: ({ href, tokens }) => element('a', convert(tokens), { href: href.length > MAX_ADDRESS_LENGTH ? '' : href }),
   // Loading a picture would tell its server who reads the file.
-  image: ({ text }) => element('span', [text ? `Picture: ${text}` : 'Picture'], { class: 'left-out' }),
+  image: ({ text }) => element('span', [text ? t('Picture: {text}', { text }) : t('Picture')], { class: 'left-out' }),
   html,
 };
 

@@ -2,6 +2,7 @@
 
 import { el } from '../dom.js';
 import { icon } from '../icons.js';
+import { t } from '../language.js';
 import { converted, plainUrl, temporaryUrl } from './source.js';
 import { zoomable } from './zoom.js';
 
@@ -17,7 +18,7 @@ export const audio = async (file, signal) => [
 
 export async function picture(file, signal) {
   const isUncommon = UNCOMMON_FORMAT.test(file.MediaType) || UNCOMMON_FORMAT.test(file.Name);
-  return zoomable(await (isUncommon ? thumbnailOrOriginal : original)(file, signal), 'Picture');
+  return zoomable(await (isUncommon ? thumbnailOrOriginal : original)(file, signal), t('Picture'));
 }
 
 /** If the browser cannot decode the picture either, throws the reason why the server made no thumbnail. */

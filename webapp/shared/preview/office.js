@@ -1,6 +1,7 @@
 // Shows an office file as the PDF that the server makes of it, or else the text that the server finds in it.
 
 import { el } from '../dom.js';
+import { t } from '../language.js';
 import { pdf } from './pdf.js';
 import { NoPreview, converted, temporaryUrl } from './source.js';
 import { limitedTable } from './table.js';
@@ -27,13 +28,13 @@ async function onlyText(file, signal) {
   const text = Text.slice(0, MAX_CHARACTERS).trimEnd();
   const isCut = !IsComplete || Text.length > MAX_CHARACTERS;
   if (text === '') {
-    throw new NoPreview('This file has no text to show. Download it to open it.');
+    throw new NoPreview(t('This file has no text to show. Download it to open it.'));
   }
   if (SPREADSHEET.test(file.Name)) {
     return limitedTable(text.split('\n').map((line) => line.split('\t')), { isCut, hasTitles: false });
   }
   return [
     sheet('div', 'office', text),
-    isCut ? cutNote() : el('p', {}, 'This is only the text, without layout and pictures.'),
+    isCut ? cutNote() : el('p', {}, t('This is only the text, without layout and pictures.')),
   ];
 }

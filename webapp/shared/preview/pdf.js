@@ -3,6 +3,7 @@
 import { el } from '../dom.js';
 import { field, form, submit } from '../forms.js';
 import { csrfHeader } from '../http.js';
+import { t } from '../language.js';
 import { Pages } from './pdf/pages.js';
 import { tools } from './pdf/tools.js';
 import { plainUrl } from './source.js';
@@ -16,7 +17,7 @@ export async function pdf(file, signal) {
   const url = await plainUrl(file, signal);
   const open = async (password) => {
     const pages = await pdfPages(url, password, signal);
-    const [frame, zoomButtons] = zoomable(pages.element, 'Pages');
+    const [frame, zoomButtons] = zoomable(pages.element, t('Pages'));
     return [el('div', { class: 'pdf' }, tools(pages, !file.HidesDownload, signal), frame), zoomButtons];
   };
   return open().catch((failure) => (needsPassword(failure) ? passwordForm(open) : Promise.reject(failure)));
@@ -24,15 +25,15 @@ export async function pdf(file, signal) {
 
 /** A form that replaces itself with the elements that `open` returns for the right password. */
 function passwordForm(open) {
-  const input = field('This PDF needs a password', {
+  const input = field(t('This PDF needs a password'), {
     name: 'pdf-password',
     type: 'password',
     required: true,
     autocomplete: 'off',
-  }, 'The password stays in your browser.');
-  const card = el('div', { class: 'card pdf-password' }, form([input], [submit('Open')], async () => {
+  }, t('The password stays in your browser.'));
+  const card = el('div', { class: 'card pdf-password' }, form([input], [submit(t('Open'))], async () => {
     const [viewer, buttons] = await open(input.control.value).catch((failure) => {
-      throw needsPassword(failure) ? new Error('That is not the password. Try again.') : failure;
+      throw needsPassword(failure) ? new Error(t('That is not the password. Try again.')) : failure;
     });
     card.replaceWith(viewer, buttons);
     viewer.lastElementChild.focus();

@@ -2,9 +2,10 @@
 
 import { sentence } from '../format.js';
 import { csrfHeader, httpError } from '../http.js';
+import { t } from '../language.js';
 
-const NOT_NOW = 'The preview cannot be loaded now. Try again in a moment.';
-const GONE = 'This file is no longer here, or no longer shared with you.';
+const NOT_NOW = t('The preview cannot be loaded now. Try again in a moment.');
+const GONE = t('This file is no longer here, or no longer shared with you.');
 
 /** A file has no preview. The message tells the user why. */
 export class NoPreview extends Error {}
@@ -20,10 +21,10 @@ export const plainUrl = async (file, signal) =>
 /** Resolves with the server's answer to `query` about a file. Sends nothing about an encrypted file. */
 export async function converted(file, query, signal) {
   if (!file.url) {
-    throw new NoPreview('This type of file has no preview in an encrypted space. Download it to open it.');
+    throw new NoPreview(t('This type of file has no preview when it is encrypted. Download it to open it.'));
   }
   if (file.isObject) {
-    throw new NoPreview('This type of file has a preview only when it is in a folder. Download it to open it.');
+    throw new NoPreview(t('This type of file has a preview only when it is in a folder. Download it to open it.'));
   }
   return request(withQuery(file.url, query), {}, signal);
 }

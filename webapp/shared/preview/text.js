@@ -1,17 +1,18 @@
 // Shows plain text, and decodes the text for other previews.
 
 import { el } from '../dom.js';
+import { t } from '../language.js';
 import { declaredEncoding } from './kinds.js';
 import { plainUrl, request } from './source.js';
 
 const MAX_BYTES = 65_536;
 const BYTE_ORDER_MARKS = { 'utf-8': [0xef, 0xbb, 0xbf], 'utf-16le': [0xff, 0xfe], 'utf-16be': [0xfe, 0xff] };
 
-export const cutNote = () => el('p', {}, 'This is only the beginning. Download the file to read all of it.');
+export const cutNote = () => el('p', {}, t('This is only the beginning. Download the file to read all of it.'));
 
 /** An element that scrolls, also by keyboard. */
 export const sheet = (tag, kind, content) =>
-  el(tag, { class: `text-sheet ${kind}`, tabindex: 0, role: 'region', 'aria-label': 'Text of the file' }, content);
+  el(tag, { class: `text-sheet ${kind}`, tabindex: 0, role: 'region', 'aria-label': t('Text of the file') }, content);
 
 export async function plainText(file, signal) {
   const { text, isCut } = await readStart(file, MAX_BYTES, signal);

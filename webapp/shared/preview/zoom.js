@@ -1,6 +1,7 @@
 // Zooms a picture or the pages of a PDF: by buttons and double click. The mouse drags the visible part.
 
 import { el } from '../dom.js';
+import { t } from '../language.js';
 
 const FACTORS = [1, 1.5, 2, 3, 5, 8]; // times the size that fits
 
@@ -45,5 +46,8 @@ export function zoomable(content, label) {
     pointermove: drag,
     dblclick: (event) => zoom(level > 0 ? 0 : 2, event),
   }, content);
-  return [frame, el('div', { class: 'zoom-buttons' }, step('−', 'Zoom out', -1), factor, step('+', 'Zoom in', 1))];
+  return [
+    frame,
+    el('div', { class: 'zoom-buttons' }, step('−', t('Zoom out'), -1), factor, step('+', t('Zoom in'), 1)),
+  ];
 }

@@ -5,6 +5,7 @@ import { el } from '../dom.js';
 import { isInTheWay, lockText } from '../file-lock.js';
 import { dayAndTime } from '../format.js';
 import { button, openDialog, option } from '../forms.js';
+import { t } from '../language.js';
 
 /** @import { Conflict } from './file-upload.js' */
 
@@ -43,12 +44,18 @@ export class Questions {
 
   /** Closing the dialog skips the file. */
   async #ask(conflict, name) {
-    const { isMany, mayKeepBoth = true, skipLabel = 'Skip', me } = this.#options;
+    const { isMany, mayKeepBoth = true, skipLabel = t('Skip'), me } = this.#options;
     const { other, mayReplace } = conflict;
     await learnNames([other.ModifiedBy, other.Lock?.Account]);
-    const dialog = openDialog(mayReplace ? `Replace “${name}”?` : `“${name}” cannot be replaced`);
-    const forAll = option(`Do the same for all files that ${mayReplace ? 'are already there' : 'cannot be replaced'}`,
-      { type: 'checkbox' });
+    const dialog = openDialog(
+      mayReplace ? t('Replace “{name}”?', { name }) : t('“{name}” cannot be replaced', { name }),
+    );
+    const forAll = option(
+      mayReplace
+        ? t('Do the same for all files that are already there')
+        : t('Do the same for all files that cannot be replaced'),
+      { type: 'checkbox' },
+    );
     /** @type {Choice} */
     let choice = 'skip';
     const answer = (label, chosen, kind) =>
@@ -58,11 +65,15 @@ export class Questions {
           dialog.close();
         }
       }, kind);
-    dialog.show(el('p', {}, lastChange(conflict, me)), el('p', { class: 'soft' }, outlook(conflict, mayKeepBoth)),
+    dialog.show(
+      el('p', {}, conflict.isChangedAgain && [t('The file has changed in the meantime.'), ' '], lastChange(other, me)),
+      el('p', { class: 'soft' }, outlook(conflict),
+        mayKeepBoth && [' ', t('If you keep both, yours gets a number in its name.')]),
       isMany && forAll,
       el('div', { class: 'buttons' }, answer(skipLabel, 'skip', 'quiet'),
-        mayReplace && answer('Replace', 'replace', mayKeepBoth ? '' : 'primary'),
-        mayKeepBoth && answer('Keep both', 'both', 'primary')));
+        mayReplace && answer(t('Replace'), 'replace', mayKeepBoth ? '' : 'primary'),
+        mayKeepBoth && answer(t('Keep both'), 'both', 'primary')),
+    );
     await dialog.closed;
     if (forAll.control.checked) {
       this.#forAll.push({ choice, conflict });
@@ -79,23 +90,27 @@ function covers({ choice, conflict: asked }, conflict) {
 }
 
 /** The visitor of a link is not told who has changed a file. */
-function lastChange({ other: { ModifiedBy, SentBy, StoredAt }, isChangedAgain }, me) {
-  const when = `${isChangedAgain ? 'in the meantime, ' : ''}${dayAndTime(StoredAt)}`;
+function lastChange({ ModifiedBy, SentBy, StoredAt }, me) {
+  const time = dayAndTime(StoredAt);
   if (!ModifiedBy) {
-    return `The file that is already there was changed ${when}.`;
+    return t('The file that is already there was changed {time}.', { time });
   }
-  const visitor = ModifiedBy.startsWith('link ')
-    && (SentBy ? `“${SentBy}”, a visitor of a link,` : 'A visitor of a link');
-  return `${visitor || (ModifiedBy === me ? 'You' : displayName(ModifiedBy))} changed this file ${when}.`;
+  if (ModifiedBy.startsWith('link ')) {
+    return SentBy
+      ? t('“{name}”, a visitor of a link, changed this file {time}.', { name: SentBy, time })
+      : t('A visitor of a link changed this file {time}.', { time });
+  }
+  return ModifiedBy === me
+    ? t('You changed this file {time}.', { time })
+    : t('{name} changed this file {time}.', { name: displayName(ModifiedBy), time });
 }
 
-function outlook({ other, mayReplace, isLocked }, mayKeepBoth) {
-  const both = mayKeepBoth ? ' If you keep both, yours gets a number in its name.' : '';
+function outlook({ other, mayReplace, isLocked }) {
   if (mayReplace) {
-    return `If you replace it, it stays as an earlier version.${both}`;
+    return t('If you replace it, it stays as an earlier version.');
   }
   if (isLocked) {
-    return `${isInTheWay(other.Lock) ? lockText(other.Lock) : 'It is locked'}.${both}`;
+    return isInTheWay(other.Lock) ? `${lockText(other.Lock)}.` : t('It is locked.');
   }
-  return `You may not change it.${both}`;
+  return t('You may not change it.');
 }

@@ -1,8 +1,9 @@
 // Files and folders that are chosen, or dropped anywhere on the page.
 
 import { el } from '../dom.js';
+import { t } from '../language.js';
 
-export const UNREADABLE = 'The browser cannot read this. Choose it again.';
+export const UNREADABLE = t('The browser cannot read this. Choose it again.');
 
 /** A hidden input whose click opens the browser's dialog. Calls `receive` with {path, file} for each chosen file. */
 export function fileInput(attributes, receive) {

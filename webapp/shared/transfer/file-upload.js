@@ -6,6 +6,7 @@ import { isInTheWay } from '../file-lock.js';
 import { OverQuota } from './failure.js';
 import { Gate } from './gate.js';
 import { HttpError, encodePath, httpError } from '../http.js';
+import { t } from '../language.js';
 import { numbered } from '../names.js';
 import { TransientError, retryAfter, terminate, transmit } from './tus.js';
 import { MAX_DIRECT_BYTES, Upload, requireReadable, retryDelay, sliceOf } from './upload.js';
@@ -34,7 +35,7 @@ export class Conflict extends HttpError {
    * @param {string} [tag] of the version that the write was to replace
    */
   constructor(upload, info, status, tag) {
-    super(EXISTS, 'A file with this name is already there.');
+    super(EXISTS, t('A file with this name is already there.'));
     this.upload = upload;
     this.other = JSON.parse(info.responseText);
     /** By the clock of the server, in ms. */
@@ -244,7 +245,7 @@ export class FileUpload {
       ...options,
     });
     if (TRANSIENT.includes(request.status)) {
-      throw new TransientError(request.status === 429 ? 'the server is busy' : 'the server is not available',
+      throw new TransientError(request.status === 429 ? t('The server is busy.') : t('The server is not available.'),
         retryAfter(request));
     }
     if (request.status >= 300) {

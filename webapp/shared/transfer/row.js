@@ -4,6 +4,7 @@ import { el } from '../dom.js';
 import { fileTile, icon as iconOf } from '../icons.js';
 import { Rate } from './rate.js';
 import { bytes, portion, time } from '../format.js';
+import { t } from '../language.js';
 
 const SPOKEN_STEP = 25; // percent between screen reader announcements
 
@@ -35,7 +36,7 @@ export class Row {
   /** Shows a transfer that starts now. The buttons call its pause, resume and cancel methods. */
   run(transfer) {
     const cancel = {
-      label: 'Cancel',
+      label: t('Cancel'),
       icon: 'remove',
       act: () => {
         transfer.cancel();
@@ -43,7 +44,7 @@ export class Row {
       },
     };
     const resume = {
-      label: 'Resume',
+      label: t('Resume'),
       icon: 'resume',
       act: () => {
         transfer.resume();
@@ -51,7 +52,7 @@ export class Row {
       },
     };
     const pause = {
-      label: 'Pause',
+      label: t('Pause'),
       icon: 'pause',
       act: () => {
         transfer.pause();
@@ -75,7 +76,7 @@ export class Row {
       this.#pause();
     } else if (waiting) {
       const seconds = () => time(Math.max(1, (waiting.until - Date.now()) / 1_000));
-      const note = () => `Waiting: ${waiting.reason}. Trying again in ${seconds()}`;
+      const note = () => [waiting.reason, t('Trying again in {time}', { time: seconds() })].join(' ');
       this.#rate.reset();
       this.show('waiting', note());
       this.#countdown = setInterval(() => {
@@ -124,7 +125,7 @@ export class Row {
 
   /** The button that removes the row. */
   get removeAction() {
-    return { label: 'Remove from list', icon: 'remove', act: () => this.remove() };
+    return { label: t('Remove from list'), icon: 'remove', act: () => this.remove() };
   }
 
   /** If a button of the row had the focus, the next row gets it. */
@@ -144,18 +145,20 @@ export class Row {
   }
 
   #pause() {
-    this.show('paused', `Paused · ${portion(this.#done, this.#length)}`);
+    this.show('paused', [t('Paused'), portion(this.#done, this.#length)].join(' · '));
   }
 
   #showProgress() {
     const left = this.#length - this.#done;
     const speed = left > 0 ? this.#rate.perSecond : 0; // all was sent: the server is storing the rest
-    this.show('busy', portion(this.#done, this.#length) + (speed > 0 ? ` · ${time(left / speed)} left` : ''),
-      speed > 0 ? ` · ${bytes(speed)}/s` : '');
+    const remaining = speed > 0 && t('{time} left', { time: time(left / speed) });
+    const rate = t('{size}/s', { size: bytes(speed) });
+    this.show('busy', [portion(this.#done, this.#length), remaining].filter(Boolean).join(' · '),
+      speed > 0 ? ` · ${rate}` : '');
     const step = Math.floor(100 * this.#done / this.#length / SPOKEN_STEP) * SPOKEN_STEP;
     if (step > this.#spoken) {
       this.#spoken = step;
-      this.announce(`${step} per cent`);
+      this.announce(t('{step} per cent', { step }));
     }
   }
 

@@ -1,14 +1,19 @@
 // The requests of a resumable upload (tus 1.0), and their errors.
 
 import { Failure, OverQuota, SignedOut } from './failure.js';
+import { sentence } from '../format.js';
 import { csrfHeader, httpError } from '../http.js';
+import { t } from '../language.js';
 import { secretHeader } from './secret.js';
 
 const IDLE_TIMEOUT_MS = 60_000; // ms without progress or a response until a request is aborted
 const UPLOADS = new URL('../../api/drive/upload', import.meta.url);
 const HEADERS = { 'Tus-Resumable': '1.0.0' };
 
-/** An error that a retry may fix. `seconds` is the delay that the node asks for, if any. */
+/** Says why a request has got no answer. */
+export const noAnswer = () => (navigator.onLine ? t('The server does not answer.') : t('This device is offline.'));
+
+/** An error that a retry may fix. `reason` is a sentence, and `seconds` the delay that the node asks for, if any. */
 export class TransientError extends Error {
   constructor(reason, seconds) {
     super(reason);
@@ -94,11 +99,9 @@ export function transmit(method, url, headers, body, { signal, progress, workMs 
     request.onabort = ended(() =>
       reject(signal?.aborted
         ? signal.reason
-        : new TransientError('the server does not answer'))
+        : new TransientError(noAnswer()))
     );
-    request.onerror = ended(() =>
-      reject(new TransientError(navigator.onLine ? 'the server does not answer' : 'this device is offline'))
-    );
+    request.onerror = ended(() => reject(new TransientError(noAnswer())));
     signal?.addEventListener('abort', stop);
     resetTimer();
     request.send(body);
@@ -125,9 +128,8 @@ function parseResponse(request, url, isPart) {
     };
   }
   const isOurs = (field('Content-Type') ?? '').includes('problem+json');
-  const reason = isOurs && request.responseText
-    ? httpError(status, request.responseText).message
-    : request.statusText || 'no reason given';
+  const reason = sentence(httpError(status, request.responseText).message);
+  const refusal = [t('The server refused the file.'), reason].join(' ');
   if (status === 401) {
     throw new SignedOut();
   }
@@ -138,16 +140,16 @@ function parseResponse(request, url, isPart) {
     throw new TooLarge(reason);
   }
   if (status === 507 && request.responseText.includes('problem:quota-exceeded')) {
-    throw new OverQuota(`The server refused the file: ${reason}`);
+    throw new OverQuota(refusal);
   }
   if (status === 507) {
-    throw new Failure('This server is full. Upload the file to another server, or try again later.');
+    throw new Failure(t('This server is full. Upload the file to another server, or try again later.'));
   }
   if (status === 409) {
-    throw new TransientError('the connection broke', 0);
+    throw new TransientError(t('The connection broke.'), 0);
   }
   if ([408, 423, 429].includes(status) || status >= 500) {
     throw new TransientError(reason, retryAfter(request));
   }
-  throw new Failure(`The server refused the file: ${reason}`);
+  throw new Failure(refusal);
 }

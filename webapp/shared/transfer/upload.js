@@ -1,5 +1,6 @@
 // Uploads one file as an object, and resumes whenever the connection breaks.
 
+import { t } from '../language.js';
 import { Failure } from './failure.js';
 import { Gate } from './gate.js';
 import { forget, keyOf, recall, remember } from './unfinished.js';
@@ -12,6 +13,7 @@ const PART_BYTES = 64 * MIN_PART_BYTES; // per request: proxies limit its durati
 /** The most bytes of a request to the object store: one piece there. */
 export const MAX_DIRECT_BYTES = 256 * MIN_PART_BYTES;
 const LIFETIME_MS = 86_400_000; // of an upload to a file's address, after its last part
+const FIRST_PART_GONE = t('The server no longer has the first part.');
 
 /** The ms until a retry: the `seconds` that the server asks for, or an exponential backoff with jitter. */
 export function retryDelay(failures, seconds) {
@@ -25,7 +27,7 @@ export async function requireReadable(file) {
     await (await file.slice(0, 1)).arrayBuffer();
   } catch (cause) {
     throw new Failure(
-      'This cannot be read: it is a folder, or the file was changed or moved. Choose the file again.',
+      t('This cannot be read: it is a folder, or the file was changed or moved. Choose the file again.'),
       { cause },
     );
   }
@@ -148,13 +150,13 @@ export class Upload {
   async #recover(problem) {
     this.#gate.signal.throwIfAborted();
     if (problem instanceof Gone && this.#url && this.#isInParts()) {
-      throw new TransientError('the server no longer has the first part'); // or the folder: the caller checks that
+      throw new TransientError(FIRST_PART_GONE); // or the folder: the caller checks that
     }
     if (problem instanceof Gone && this.#url) {
       forget(this.#key);
       this.#url = null; // start again at the first byte
       await this.#backOff(
-        new TransientError('the server no longer has the first part', this.#failures === 0 ? 0 : undefined),
+        new TransientError(FIRST_PART_GONE, this.#failures === 0 ? 0 : undefined),
       );
       return;
     }
@@ -164,7 +166,7 @@ export class Upload {
     }
     if (problem instanceof TooLarge) {
       throw new Failure(
-        'A proxy in front of the server refuses requests of 1 MiB. Ask its administrator to allow 64 MiB.',
+        t('A proxy in front of the server refuses requests of 1 MiB. Ask its administrator to allow 64 MiB.'),
       );
     }
     if (!(problem instanceof TransientError)) {

@@ -1,6 +1,7 @@
 // The pages of a PDF, one below the other. Only visible pages have a canvas, so a long document needs little memory.
 
 import { el } from '../../dom.js';
+import { t } from '../../language.js';
 
 const MAX_CANVAS_PIXELS = 16_000_000; // the limit of Safari on phones
 const MAX_PAGES = 5_000;
@@ -26,10 +27,13 @@ export class Pages {
   constructor(opened, shape, signal) {
     this.#opened = opened;
     this.#shape = shape;
-    this.#sheets = Array.from({ length: Math.min(opened.numPages, MAX_PAGES) },
-      (_, index) => el('div', { role: 'group', 'aria-label': `Page ${index + 1} of ${opened.numPages}` }));
+    this.#sheets = Array.from({ length: Math.min(opened.numPages, MAX_PAGES) }, (_, index) =>
+      el('div', {
+        role: 'group',
+        'aria-label': t('Page {number} of {count}', { number: index + 1, count: opened.numPages }),
+      }));
     this.element = el('div', { class: 'pdf-pages' }, this.#sheets,
-      opened.numPages > MAX_PAGES && el('p', {}, 'Download the file to read the other pages.'));
+      opened.numPages > MAX_PAGES && el('p', {}, t('Download the file to read the other pages.')));
     this.element.style.setProperty('--shape', String(shape));
     this.#observer = new IntersectionObserver((changes) => changes.forEach(({ target, isIntersecting }) => {
       target.querySelector('canvas')?.remove();

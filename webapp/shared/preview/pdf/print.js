@@ -2,7 +2,7 @@
 // of this site.
 
 import { el } from '../../dom.js';
-import { count } from '../../format.js';
+import { t } from '../../language.js';
 import { render, viewportOf } from './pages.js';
 
 const PIXELS_PER_POINT = 200 / 72; // 200 dpi
@@ -16,7 +16,7 @@ const MAX_PAGES = 300; // all pictures are in memory at once
  */
 export async function print(pages, onPage) {
   if (pages.count > MAX_PAGES) {
-    throw new Error(`Download the file to print more than ${count(MAX_PAGES)} pages.`);
+    throw new Error(t('Download the file to print more than {count} pages.', { count: MAX_PAGES }));
   }
   const { turns } = pages;
   const isWide = (page) => viewportOf(page, turns).width > viewportOf(page, turns).height;
@@ -35,7 +35,7 @@ export async function print(pages, onPage) {
     }
   } catch (cause) {
     discard();
-    throw new Error('This file cannot be printed here. Download it to print it.', { cause });
+    throw new Error(t('This file cannot be printed here. Download it to print it.'), { cause });
   }
   if (!pages.element.isConnected) {
     discard();

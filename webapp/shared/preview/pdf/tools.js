@@ -3,6 +3,7 @@
 import { el } from '../../dom.js';
 import { count } from '../../format.js';
 import { VERBATIM, iconButton } from '../../forms.js';
+import { rich, t } from '../../language.js';
 import { matchesOf } from './matches.js';
 import { print } from './print.js';
 
@@ -24,17 +25,20 @@ export function tools(pages, mayPrint, signal) {
     pages.turn();
     number.go();
   };
-  const printButton = iconButton('print', 'Print', 'document', async () => {
+  const printButton = iconButton('print', t('Print'), t('document'), async () => {
     if (!printButton.ariaBusy) {
       printButton.ariaBusy = 'true';
       status.textContent = await print(pages, (page) => {
-        status.textContent = `Preparing page ${count(page)} of ${count(pages.count)} for printing …`;
+        status.textContent = t('Preparing page {number} of {count} for printing …', {
+          number: page,
+          count: pages.count,
+        });
       }).then(() => '', ({ message }) => message);
       printButton.ariaBusy = null;
     }
   });
   const bar = el('div', { class: 'pdf-tools' }, number.element, search.element,
-    el('span', {}, iconButton('rotate', 'Rotate', 'pages', rotate), mayPrint && printButton), status);
+    el('span', {}, iconButton('rotate', t('Rotate'), t('pages'), rotate), mayPrint && printButton), status);
   addEventListener('keydown', (event) => {
     const act = { f: search.focus, p: mayPrint && (() => printButton.click()) }[event.key?.toLowerCase()];
     const isOnTop = ([...document.querySelectorAll('dialog[open]')].at(-1) ?? document).contains(bar);
@@ -62,7 +66,7 @@ function pageField(pages) {
     inputmode: 'numeric',
     enterkeyhint: 'go',
     autocomplete: 'off',
-    'aria-label': 'Page',
+    'aria-label': t('Page'),
     focus: ({ target }) => target.select(),
     change: go,
   });
@@ -79,7 +83,10 @@ function pageField(pages) {
     }
     width = frame.offsetWidth;
   }).observe(frame);
-  return { element: el('span', { class: 'pdf-page' }, input, `of ${count(pages.count)}`), go };
+  return {
+    element: el('span', { class: 'pdf-page' }, rich('{number} of {count}', { number: input, count: pages.count })),
+    go,
+  };
 }
 
 /** @param {Pages} pages */
@@ -90,9 +97,10 @@ function searchField(pages, signal) {
   let index = -1;
   let isSearching = false;
   const showCount = () => {
-    const found = `${count(index + 1)} of ${count(matches.length)}${matches.length === MAX_MATCHES ? '+' : ''}`;
+    const total = `${count(matches.length)}${matches.length === MAX_MATCHES ? '+' : ''}`;
+    const found = index >= 0 && t('{number} of {count}', { number: index + 1, count: total });
     result.textContent = input.value.trim()
-      && (isSearching ? `${index < 0 ? 'Searching' : found} …` : (index < 0 && 'Not found') || found);
+      && (isSearching ? `${found || t('Searching')} …` : found || t('Not found'));
     steps.forEach((step) => Object.assign(step, { disabled: index < 0 }));
   };
   const show = (wanted) => {
@@ -138,16 +146,16 @@ function searchField(pages, signal) {
   const input = el('input', {
     type: 'search',
     name: 'pdf-search',
-    placeholder: 'Find in document',
-    'aria-label': 'Find in document',
+    placeholder: t('Find in document'),
+    'aria-label': t('Find in document'),
     ...VERBATIM,
-    input: () => search().catch(() => Object.assign(result, { textContent: 'Search failed' })),
+    input: () => search().catch(() => Object.assign(result, { textContent: t('Search failed') })),
     keydown,
   });
   const result = el('output');
   const steps = [
-    iconButton('left', 'Previous', 'match', () => show(index - 1)),
-    iconButton('right', 'Next', 'match', () => show(index + 1)),
+    iconButton('left', t('Previous'), t('match'), () => show(index - 1)),
+    iconButton('right', t('Next'), t('match'), () => show(index + 1)),
   ];
   const focus = () => {
     input.focus();

@@ -39,7 +39,7 @@ class PageErrorsIT extends PageFixture {
             Path file = file("patient.bin", 9_000_000, 3);
             browser.choose("#put-input", file);
             browser.await("it says why it waits",
-                    () -> browser.row().contains("Waiting: the queue is full. Trying again in"));
+                    () -> browser.row().contains("The queue is full. Trying again in"));
             browser.awaitState("done");
             browser.press("Save .apidrive file");
             Path manifest = browser.download("patient.bin.apidrive");
@@ -90,7 +90,7 @@ class PageErrorsIT extends PageFixture {
             browser.choose("#get-input", elsewhere);
             browser.press("Get file");
             browser.awaitState("failed");
-            assertThat(browser.row()).contains("1 of 4 chunks (25.0 %) are not on this server", "https://b.example");
+            assertThat(browser.row()).contains("1 of 4 parts are not on this server", "https://b.example");
         }
     }
 
@@ -133,11 +133,11 @@ class PageErrorsIT extends PageFixture {
     void reports_why_a_manifest_is_invalid() throws IOException {
         browser.open(node.uri("/"));
         assertUnreadable("this is a letter", "it is not JSON");
-        assertUnreadable("[1, 2]", "it names no file");
-        assertUnreadable("{\"a\": [{\"Id\": \"x\", \"Order\": 0}]}", "no Id that is a GUID");
+        assertUnreadable("[1, 2]", "It names no file");
+        assertUnreadable("{\"a\": [{\"Id\": \"x\", \"Order\": 0}]}", "no valid Id");
         assertUnreadable("{\"a\": [{\"Id\": \"4D3158B3-6FD2-473E-8648-1D8B3D0E3987\", \"Order\": 1, \"URL1\": "
                 + "\"http://a.example/x\"}]}",
-                "an order is missing or appears twice");
+                "a part is missing or appears twice");
         assertUnreadable("{\"a\": [{\"Id\": \"4D3158B3-6FD2-473E-8648-1D8B3D0E3987\", \"Order\": 0, \"URL1\": "
                 + "\"ftp://a.example/x\"}]}",
                 "not an http or https URL");

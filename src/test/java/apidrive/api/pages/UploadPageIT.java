@@ -77,7 +77,7 @@ class UploadPageIT {
         proxy.throttle(FAST);
         try {
             browser.awaitState("waiting");
-            assertThat(browser.row()).contains("the server does not answer. Trying again in");
+            assertThat(browser.row()).contains("The server does not answer. Trying again in");
         } finally {
             network.restart(0);
         }
