@@ -55,7 +55,8 @@ function planCard(plan, edit, backUp) {
   const isNew = !Target && !LastGood && plan.Maker === 'command';
   const progress = Running?.TotalBytes
     ? meter(Running.Bytes, Running.TotalBytes, `Backing up: ${bytes(Running.Bytes)} of ${bytes(Running.TotalBytes)}`)
-    : el('p', { role: 'status' }, Running ? 'Backing up the names…' : 'A backup is waiting for its server…');
+    : el('p', { role: 'status' },
+      Running ? 'Backing up folders and accounts…' : 'A backup is waiting for its server…');
   return card(plan.Reason,
     el('div', { class: 'stack' },
       !plan.IsOk && el('p', { class: 'warn', 'data-key': 'advice' }, withCommands(sentence(plan.Advice))),

@@ -38,21 +38,21 @@ export const files = {
 export async function freeDeleted({ notify }) {
   if (
     await confirmByTyping({
-      title: 'Free the space of deleted files now?',
-      button: 'Free space',
+      title: 'Free the storage of deleted files now?',
+      button: 'Free storage',
       word: 'free',
       text: 'If you restore the database from a recent backup, files that were deleted since then '
         + 'cannot be opened any more.',
     })
   ) {
     await api.post('network/release');
-    notify('The space of deleted files is being freed.');
+    notify('The storage of deleted files is being freed.');
   }
 }
 
 /**
- * Lists the spaces, and adds their sizes once they are counted. Those of SOS and dtfc are hidden while they are empty;
- * in a private drive, so are all others without an owner.
+ * Lists the spaces, and adds their sizes once they are counted. Those of the older systems are hidden while they are
+ * empty; in a private drive, so is the public one.
  */
 function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
   const sum = el('p', { role: 'status' });
@@ -61,11 +61,11 @@ function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
     has: (name) => !usage || usage.get(name)?.[member],
     cell: (name) => (usage ? format(usage.get(name)[member]) : '…'),
   });
-  const isOptional = (name) => UNNAMED.test(`${name}/`) || (isDrivePrivate && Object.hasOwn(PURPOSES, name));
+  const isOptional = (name) => Object.hasOwn(PURPOSES, name) && (name !== 'public' || isDrivePrivate);
   const isShown = (name, space) => !isOptional(name) || space?.Files > 0 || space?.InTrash > 0;
-  const draw = (usage) => box.replaceChildren(table('Spaces', [
+  const draw = (usage) => box.replaceChildren(table('People and groups', [
     {
-      title: 'Space',
+      title: 'Files of',
       cell: (name) =>
         nameCell(folderTile(), el('a', { href: link(`${name}/`) }, usage?.get(name)?.DisplayName ?? name),
           PURPOSES[name]),
@@ -73,14 +73,14 @@ function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
     { title: 'Files', kind: 'number', ...figures(usage, 'Files', count) },
     { title: 'Size', kind: 'number', ...figures(usage, 'Bytes', bytes) },
     { title: 'In the trash', kind: 'number spread', ...figures(usage, 'InTrash', count) },
-  ], spaces.filter((name) => isShown(name, usage?.get(name))), 'There are no spaces.'));
+  ], spaces.filter((name) => isShown(name, usage?.get(name))), 'There are no people or groups.'));
   const uploads = el('div');
   draw(null);
   view.replaceChildren(el('div', { class: 'head' }, el('h1', {}, 'Files'), sum), box, uploads,
     card('Deleted files',
       el('div', { class: 'aside' },
         el('p', {},
-          'Their space is freed after a few days. Until then, a restored backup of the database has all its files.'),
+          'Their storage is freed after a few days. Until then, a restored backup of the database has all its files.'),
         el('button', { class: 'quiet', type: 'button', click: () => attempt(() => freeDeleted({ notify })) },
           'Free it now'))));
   attempt(async () => {

@@ -124,7 +124,9 @@ function stateLine({ health, storage, spaces, repair, directory }, failure) {
     repair && !safety?.Alone
     && (repair.Copies.UnderReplicated || !repair.Copies.IsCounted ? 'up to ' : '')
       + plural(repair.Copies.Wanted, 'copy', 'copies'),
-    safety && (safety.Alone ? 'everything has one copy' : `names have ${plural(safety.Copies, 'copy', 'copies')}`),
+    safety?.Alone && 'everything has one copy',
+    safety && !safety.Alone && safety.Copies !== repair?.Copies.Wanted
+    && `folders and accounts have ${plural(safety.Copies, 'copy', 'copies')}`,
   ];
   const [kind, state] = stateOf(health, directory, failure);
   return el('h1', { class: 'state' },
@@ -147,10 +149,10 @@ function stateOf(health, directory, failure) {
  */
 function safetyLines({ health, directory }) {
   const dump = directory.DumpedAt && !directory.Safety?.Alone
-    ? ` The last dump was made ${ago(directory.DumpedAt)}.`
+    ? ` The database was last saved ${ago(directory.DumpedAt)}.`
     : '';
   const text = isStorageServer(directory)
-    ? `${directory.Reason} A full server shows the state of the drive.`
+    ? `${directory.Reason} The other servers show the state of the drive.`
     : directory.State === 'up' && health && health.Summary + dump;
   const failover = recentFailover(directory);
   return text

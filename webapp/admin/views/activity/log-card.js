@@ -17,7 +17,7 @@ export async function logCard({ route, caption, columns, fields = [], fixed = {}
   const download = el('a', { class: 'button quiet', download: true }, 'Export as CSV');
   const results = el('div');
   const form = el('form', { class: 'row log-filter', role: 'search', submit, input: updateLink },
-    field('Space', 'space', 'text'), field('Who', 'actor', 'text'), field('Path contains', 'path', 'text'), fields,
+    field('Files of', 'space', 'text'), field('Who', 'actor', 'text'), field('Path contains', 'path', 'text'), fields,
     field('First day', 'from', 'date'), field('Last day', 'to', 'date'),
     el('div', { class: 'row end' }, download, el('button', {}, 'Search')));
   let latest = 0;

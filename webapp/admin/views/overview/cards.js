@@ -5,7 +5,7 @@ import { el, meter, nameCell, table } from '../../dom.js';
 import { bytes, date, plural } from '../../format.js';
 import { actionOf, actorOf } from '../activity/files.js';
 import { addServer } from '../servers/dialogs.js';
-import { host, partColumn, role, spaceUsed, state } from '../servers/table.js';
+import { host, role, spaceUsed, state } from '../servers/table.js';
 
 const MAX_SERVERS = 8;
 const MAX_SPACES = 5;
@@ -24,26 +24,25 @@ export function serversCard(servers, directory, { attempt }) {
               Zone !== 'default' && el('span', { class: 'soft' }, Zone))),
       },
       { title: 'Role', has: () => servers.length > 1, cell: (server) => role(server, directory) },
-      ...(servers.length > 1 ? [partColumn(directory)] : []),
       { title: 'State', cell: (server) => state(server.State) },
-      { title: 'Space used', kind: 'half', cell: (server) => spaceUsed(server.Slots) },
+      { title: 'Storage used', kind: 'half', cell: (server) => spaceUsed(server.Slots) },
     ], sorted.slice(0, MAX_SERVERS), '', (server) => server.Id),
     servers.length > MAX_SERVERS && el('p', {}, el('a', { href: '#servers' }, 'All servers')));
 }
 
-/** The largest spaces, and rows for the rest, so that the list adds up to the used space of the first line. */
+/** The largest spaces and the rest, which add up to the used storage of the first line. All bars have that scale. */
 export function spacesCard(spaces, storage) {
   const used = spaces.map((space) => ({ ...space, size: space.Used ?? space.Bytes })).filter(({ size }) => size > 0)
     .sort((one, other) => other.size - one.size);
   const total = Math.max(sizeOf(used), storage?.UsedBytes ?? 0);
   const others = used.slice(MAX_SPACES);
   const rest = [
-    { label: plural(others.length, 'other space', 'other spaces'), size: sizeOf(others) },
+    { label: plural(others.length, 'other person or group', 'other people and groups'), size: sizeOf(others) },
     { label: 'Everything else', size: total - sizeOf(used) },
   ].filter(({ size }) => size > 0);
   return used.length > 0
-    && summary('Who uses the space', el('a', { href: '#files' }, 'All files'),
-      table('Largest spaces', [{
+    && summary('Who uses the storage', el('a', { href: '#files' }, 'All files'),
+      table('Largest users of storage', [{
         title: 'Name',
         cell: ({ Name, DisplayName, label }) =>
           nameCell(null, label ?? el('a', { href: `#files/${encodeURIComponent(Name)}/` }, DisplayName)),
@@ -51,7 +50,7 @@ export function spacesCard(spaces, storage) {
         title: 'Size',
         kind: 'half',
         cell: ({ size, Quota = null }) =>
-          meter(size, Quota ?? total, bytes(size) + (Quota === null ? '' : ` of ${bytes(Quota)}`)),
+          meter(size, total, bytes(size) + (Quota === null ? '' : ` of ${bytes(Quota)}`)),
       }], [...used.slice(0, MAX_SPACES), ...rest], '', ({ Name, label }) => Name ?? label),
       total > sizeOf(used) && el('p', { class: 'hint' }, REST));
 }

@@ -41,20 +41,20 @@ const setupMistake = ({ Kind, Title, Text }) => ({
 
 const keptForOthers = (owners) => ({
   key: 'owners',
-  title: `Space is held for ${plural(owners.length, 'directory that does', 'directories that do')} not answer`,
+  title: `Data is kept for ${plural(owners.length, 'other drive that does', 'other drives that do')} not answer`,
   actions: [['Show servers', '#servers']],
 });
 
 const spaceFull = ({ Name, DisplayName, Used, Quota }, tools) => ({
   key: `space ${Name}`,
-  title: `The space “${DisplayName}” is ${fullness(Used, Quota)}`,
+  title: `The storage of “${DisplayName}” is ${fullness(Used, Quota)}`,
   text: `It uses ${bytes(Used)} of ${bytes(Quota)}.`,
   actions: [makeRoom(Name, tools)],
 });
 
 const manyFiles = ({ Name, DisplayName, FileCount, MaxFiles }) => ({
   key: `files ${Name}`,
-  title: `The space “${DisplayName}” has ${FileCount >= MaxFiles ? 'no' : 'little'} room for more files`,
+  title: `“${DisplayName}” has ${FileCount >= MaxFiles ? 'no' : 'little'} room for more files`,
   text: `It has ${count(FileCount)} files, folders and versions, and may have ${count(MaxFiles)}.`,
   actions: [['Raise the limit', '#settings/rules']],
 });

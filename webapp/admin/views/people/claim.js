@@ -52,12 +52,15 @@ const suggestedQuota = (capacity) => Number((capacity / 10).toPrecision(1)) || n
 const answers = ({ IsOpenNetwork }) => [
   option('Nobody', { type: 'radio', name: 'strangers', value: 'nobody', checked: true },
     `${IsOpenNetwork ? '' : 'Reading also needs an account or a link. '}`
-      + 'Turns off the protocols of SOS, dtfc, Hifadhi and Cloudstrype. You can change this under Settings.'),
+      + 'Programs for older systems are refused. You can change this under Settings.'),
   option('Anyone', { type: 'radio', name: 'strangers', value: 'anyone' },
-    'Anyone who reaches this server can add and read public files, in a limited share of the space.'),
+    'Anyone who reaches this server can add and read public files, in a limited share of the storage.'),
 ];
 
 function describe({ Files, Chunks, Bytes, Addresses }) {
-  const kinds = [Files > 0 && plural(Files, 'file', 'files'), Chunks > 0 && plural(Chunks, 'chunk', 'chunks')];
+  const kinds = [
+    Files > 0 && plural(Files, 'file', 'files'),
+    Chunks > 0 && plural(Chunks, 'piece of a file', 'pieces of files'),
+  ];
   return [...kinds.filter(Boolean), `${bytes(Bytes)} from ${plural(Addresses, 'address', 'addresses')}`].join(', ');
 }

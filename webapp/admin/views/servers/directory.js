@@ -14,7 +14,7 @@ const EVENTS = {
   restart: (name) => `${name} was restarted`,
   switch: (name) => `an administrator asked ${name} to hand over`,
   stop: (name) => `${name} was shut down`,
-  drain: (name) => `${name} was drained`,
+  drain: (name) => `${name} was emptied`,
   damage: (name) => `the copy on ${name} had a damaged page`,
 };
 
@@ -61,7 +61,7 @@ async function switchPrimary({ notify }) {
   const dialog = openDialog('Switch the primary?');
   const progress = el('p', { role: 'status' });
   dialog.show(form([
-    el('p', {}, `${primary} hands names and accounts over to a standby, and becomes a standby itself. `
+    el('p', {}, `${primary} hands the directory over to a standby, and becomes a standby itself. `
       + 'Requests wait for a moment, and nothing is lost.'),
     select('New primary', 'to', successors.map(({ Id, Url }) => [Id, host(Url)])),
     progress,

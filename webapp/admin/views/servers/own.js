@@ -7,7 +7,11 @@ import { state } from './table.js';
 const CHOICES = [
   ['active', 'Active', 'It accepts new chunks and stores its share of them.'],
   ['read-only', 'Read-only', 'It keeps and serves its chunks. New chunks go to other servers.'],
-  ['draining', 'Drain', 'It copies all its chunks to other servers, and reports when it may be switched off.'],
+  [
+    'draining',
+    'Move data away',
+    'It copies all its chunks to other servers, and reports when it may be switched off.',
+  ],
 ];
 
 /**
@@ -34,7 +38,10 @@ export function ownState(here, node, drain, mostLeft) {
       ? el('p', { class: 'notice bad' }, el('strong', {}, 'A server is incompatible.'), ` ${here.Mismatch}.`)
       : null,
     facts([
-      ['Network', `${here.Name}, ${here.Closed ? 'closed: its servers share a key' : 'open'}`],
+      [
+        'Network',
+        `${here.Name}, ${here.Closed ? 'which servers join only with a token' : 'which any server may join'}`,
+      ],
       ['Health', here.Health === 0 ? 'good' : `slow or cut off, ${here.Health} of 8`],
       ['Id', el('span', { class: 'mono' }, node.Id)],
       ['Started', at(node.StartedAt)],
@@ -83,7 +90,7 @@ function drainProgress(drain, mostLeft) {
     || 'Looking for chunks that other servers lack, and handing over any part in the directory';
   // The bar counts only chunks, so it has no value while the drain waits for something else.
   const done = drain.PiecesLeft > 0 || drain.Left === 0 ? {} : { value: mostLeft - drain.Left };
-  return el('div', {}, el('progress', { max: Math.max(1, mostLeft), ...done, 'aria-label': 'Drained' }),
+  return el('div', {}, el('progress', { max: Math.max(1, mostLeft), ...done, 'aria-label': 'Copied' }),
     el('p', { class: 'hint' }, `${status}: do not switch it off yet.`));
 }
 

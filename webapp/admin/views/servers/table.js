@@ -9,6 +9,7 @@ const FILTER_THRESHOLD = 8; // servers; a shorter list has no filter
 const ID_CHARS = 8; // characters of an id that are shown
 const JUST_NOW = 10; // seconds; a text that changed with each poll would shift the columns
 const DEFAULT = 'default'; // zone and group
+const ROLES = { full: 'all tasks', storage: 'storage only' };
 const STATE_CLASSES = { active: '', dead: 'bad', left: 'faint' };
 
 export class ServerTable {
@@ -91,7 +92,7 @@ export class ServerTable {
           cell: ({ Zone, Group }) => [Zone, Group !== DEFAULT && el('p', { class: 'under' }, `group ${Group}`)],
         },
         { title: 'State', cell: (server) => [state(server.State), lastSeen(server, own.Id)] },
-        { title: 'Space used', cell: (server) => spaceUsed(server.Slots) },
+        { title: 'Storage used', cell: (server) => spaceUsed(server.Slots) },
         { title: 'Slots', kind: 'nowrap', cell: (server) => slots(server.Slots) },
         {
           title: 'Load',
@@ -123,7 +124,10 @@ export class ServerTable {
             }, 'Forget'),
         },
       ], this.#rows, 'No server matches the filter.', (server) => server.Id),
-      el('p', { class: 'hint' }, 'A slot is room for 64 KiB: one single chunk, or several small files.'),
+      el('p', { class: 'hint' }, 'Files are cut into pieces of up to 64 KiB, called chunks. A slot is the room for '
+        + 'one chunk, or for several small ones. A server without free slots takes no more data.'),
+      el('p', { class: 'hint' }, 'The directory is the database of folders, file names and accounts. One server, the '
+        + 'primary, changes it. Each standby keeps a copy, and can take over.'),
       el('div', { class: 'row end', hidden: !isPaged },
         el('button', { class: 'quiet', type: 'button', 'data-do': 'page-back', disabled: this.#pages.length === 1 },
           'Previous servers'),
@@ -140,11 +144,11 @@ export function state(name) {
 
 /** What a server does: its role, and below it whether it runs the jobs of the directory. */
 export function role({ Id, Role }, directory) {
-  return el('div', {}, Role, Id === directory?.JobServer && el('p', { class: 'under' }, 'runs jobs'));
+  return el('div', {}, ROLES[Role] ?? Role, Id === directory?.JobServer && el('p', { class: 'under' }, 'runs jobs'));
 }
 
 /** The column for the part of each server in the directory; hidden if no server has one. */
-export const partColumn = (directory) => ({
+const partColumn = (directory) => ({
   title: 'Directory',
   has: () => Boolean(directory?.Server),
   cell: (server) => part(server, directory),

@@ -9,8 +9,8 @@ export function silentCard(owners, isClosed) {
   if (owners.length === 0) {
     return null;
   }
-  const subject = owners.length === 1 ? 'a directory that does' : `${count(owners.length)} directories that do`;
-  const nameOf = ({ Url, Id }) => (Url ? `The directory of ${host(Url)}` : `The directory ${Id.slice(0, 18)}`);
+  const subject = owners.length === 1 ? 'another drive that does' : `${count(owners.length)} other drives that do`;
+  const nameOf = ({ Url, Id }) => (Url ? `The drive at ${host(Url)}` : `The drive ${Id.slice(0, 18)}`);
   return el('section', { class: 'card copies warn' },
     el('div', {}, el('h2', {}, `Chunks are kept for ${subject} not answer`),
       ...owners.map((owner) =>

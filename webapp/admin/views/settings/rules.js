@@ -28,7 +28,7 @@ export const rules = {
         !policy.IsOpenNetwork
           && access('none', 'Only open the links that they get', 'The drive is private, except for public buckets.'),
         access('read', 'Also read public files'),
-        access('write', 'Also read and add public files', 'Together they get a limited share of the space.')),
+        access('write', 'Also read and add public files', 'Together they get a limited share of the storage.')),
       group('Registration', 'New accounts',
         checkbox('registration', policy.Registration, 'People can create their own accounts',
           'Anyone who reaches the drive can then fill it. On the internet, invite people instead.')),
@@ -57,10 +57,14 @@ export const rules = {
         required: true,
         value: policy.MaxRetentionDays,
       }, 'Not even an administrator can delete a locked file early. A lower number ends no lock that exists.'),
-      group('OlderProtocols', 'Clients of older systems',
-        ...OLDER_PROTOCOLS.map(([name, label, hint]) =>
-          checkbox(name, policy.OlderProtocols.includes(name), label, hint)
-        )),
+      el('details', {},
+        el('summary', {}, `Programs for older systems: ${policy.OlderProtocols.length > 0 ? 'on' : 'off'}`),
+        group('OlderProtocols', 'Accept programs that were written for',
+          ...OLDER_PROTOCOLS.map(([name, label, hint]) =>
+            checkbox(name, policy.OlderProtocols.includes(name), label, hint)
+          )),
+        policy.OlderProtocols.includes('hifadhi')
+          && el('p', {}, el('a', { href: '#files/hifadhi/' }, 'Show the files and instances of Hifadhi'))),
     ], [submit('Save')], async (values) => {
       await api.put('policy', changes(policy, {
         PublicAccess: values.access,

@@ -24,7 +24,7 @@ export const search = {
       el('p', {}, el('b', {}, 'The index holds the words of private files in plain text.'),
         ' Anyone who can read the database or its disk can read them.'),
       el('p', { class: 'hint' }, 'Each person and group can opt out on the account page, under Storage. Encrypted '
-        + 'spaces are never indexed. Turning this off deletes the index.'),
+        + 'files are never indexed. Turning this off deletes the index.'),
     ], [submit('Save')], async (values) => {
       await api.put('policy', { SearchInContents: 'contents' in values });
       await reload();

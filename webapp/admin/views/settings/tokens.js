@@ -37,7 +37,10 @@ export const tokens = {
       }, label);
     const list = card('Tokens and sign-in links', table('Tokens and links', [
       { title: 'Name', cell: (row) => row.Name },
-      { title: 'Kind', cell: (row) => el('span', { class: 'pill' }, row.Kind.replace('-token', '')) },
+      {
+        title: 'Kind',
+        cell: (row) => el('span', { class: 'pill' }, row.Kind.replace('-token', '').replace('writer', 'public files')),
+      },
       { title: 'Created', kind: 'nowrap', cell: (row) => at(row.CreatedAt) },
       { title: 'Last used', kind: 'nowrap', cell: (row) => ago(row.UsedAt) },
       { title: 'Ends', kind: 'nowrap', cell: (row) => (row.ExpiresAt ? ago(row.ExpiresAt) : 'when revoked') },
@@ -72,7 +75,7 @@ function create(reload) {
       el('fieldset', {}, el('legend', {}, 'Role'),
         role('token', 'Admin token', 'Lets a program do all that this page does, until you revoke it.'),
         role('backup-token', 'Backup token', 'Lets a script run apidrive backup, and nothing else.'),
-        role('writer', 'Writer token',
+        role('writer', 'Token for public files',
           'Lets a program store and read where the public may not. It does not open this page.'),
         role('link', 'Sign-in link', 'Lets a person open this page once, within 24 hours.')),
     ], [button('Cancel', dialog.close), submit('Create')], async (values) => {

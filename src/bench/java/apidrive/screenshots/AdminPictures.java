@@ -78,7 +78,7 @@ record AdminPictures(Page page, Stage stage) {
     void addHealthyDrive(Map<String, Callable<byte[]>> pictures) {
         pictures.put("administer-bring-back", () -> backedUp("backups").see("Browse").size(1100, 620).window());
         pictures.put("administer-admin-page", () -> backedUp("overview")
-                .see("3 copies · names have 3 copies · healthy", "Any one machine may fail now")
+                .see("3 copies · healthy", "Safe if any one machine fails")
                 .size(1100, 545).window());
         pictures.put("operate-servers", () -> admin("servers").see("No copies are missing", "up to date")
                 .size(1220, 700).window());
@@ -86,7 +86,7 @@ record AdminPictures(Page page, Stage stage) {
 
     void addTrouble(Map<String, Callable<byte[]>> pictures) {
         pictures.put("operate-problem", () -> backedUp("overview")
-                .see(stage.killNode(), "No machine may fail now", "has been away").miss("state unknown")
+                .see(stage.killNode(), "At risk if a machine fails", "has been away").miss("state unknown")
                 .miss("counting their copies").size(1260, 534).window());
     }
 

@@ -49,11 +49,11 @@ public record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStat
 
     /** Says how many machines may fail; if none, also why, and what to do. */
     public String sentence() {
-        return obstacle().map(why -> "No machine may fail now: " + why)
+        return obstacle().map(why -> "At risk if a machine fails: " + why)
                 .or(() -> objection().map(FaultTolerance::explain))
                 .orElse(group.isPresent()
-                        ? "Any one machine may fail now: nothing is lost, and the others carry on by themselves."
-                        : "Any one machine may fail now, provided that your PostgreSQL cluster fails over by itself.");
+                        ? "Safe if any one machine fails: nothing is lost, and the others carry on by themselves."
+                        : "Safe if any one machine fails, provided that your PostgreSQL cluster fails over by itself.");
     }
 
     /** Returns the decision as the admin page shows it. */
@@ -71,8 +71,8 @@ public record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStat
     }
 
     private static String explain(Check objection) {
-        return (objection.result() == Result.UNKNOWN ? "It is not known whether a machine may fail. "
-                : "No machine may fail now. ") + objection.reason() + ".";
+        return (objection.result() == Result.UNKNOWN ? "It is not known whether the drive survives a failure. "
+                : "At risk if a machine fails. ") + objection.reason() + ".";
     }
 
     /** Returns what the drive's servers and settings lack for the promise. */
@@ -92,12 +92,12 @@ public record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStat
         List<Server> staying = status.staying();
         Optional<Server> away = staying.stream().filter(server -> !status.answers(server)).findFirst();
         if (away.isPresent()) {
-            return Optional.of(GroupStatus.name(away.get()) + " is away. Start it again, or add another full server.");
+            return Optional.of(GroupStatus.name(away.get()) + " is away. Start it again, or add another server.");
         }
         if (staying.size() < VOTERS) {
             return Optional.of(staying.size() == 2
-                    ? "two full servers need each other, and the drive stops if either does. Add a third."
-                    : "only one full server keeps the names and accounts. Add two more.");
+                    ? "only two servers keep the folders and accounts, and each needs the other. Add a third."
+                    : "only one server keeps the folders and accounts. Add two more.");
         }
         Optional<Server> behind = staying.stream().filter(server -> !status.isAtWork(server)).findFirst();
         if (behind.isPresent()) {
@@ -124,13 +124,13 @@ public record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStat
 
     private Optional<String> ofDatabase(DirectoryCopies copies) {
         if (network.servers() == 1 && copies.total() == 1) {
-            return Optional.of("files, names and accounts have one copy, and are only as safe as your backups."
-                    + (network.isOpen() ? "" : " Three servers can lose any one."));
+            return Optional.of("files and accounts have one copy, and are only as safe as your backups."
+                    + (network.isOpen() ? "" : " With three servers, any one can be lost."));
         }
         if (copies.total() == 1) {
-            return Optional.of("names and accounts have one copy, on " + String.join(" or ", hosts) + ". "
+            return Optional.of("folders and accounts have one copy, on " + String.join(" or ", hosts) + ". "
                     + (network.isOpen() || network.fullNodes() >= VOTERS ? "Their database needs standbys."
-                            : "They need an embedded directory on three full servers, or a database with "
+                            : "They need an embedded directory on three servers, or a database with "
                                     + "standbys."));
         }
         if (!copies.isSynchronous() || !copies.unsafeSettings().isEmpty()) {
@@ -143,7 +143,7 @@ public record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStat
                             + "this server's role.");
         }
         return network.fullNodes() > 1 ? Optional.empty()
-                : Optional.of("only this server serves files and accounts. Add another full server.");
+                : Optional.of("only this server serves files and accounts. Add one that is not storage only.");
     }
 
     private Optional<String> ofChunks() {

@@ -41,16 +41,16 @@ record NamesCheck(DirectoryCopies copies, Optional<GroupStatus> group, Directory
                     "If one more fails, changes may have to wait. Start the missing standby.");
         }
         if (place.isInNodeDatabase() && !isCluster && hasPeers) {
-            return warning("All names and accounts are in the database of " + String.join(" or ", hosts),
+            return warning("All folders and accounts are in the database of " + String.join(" or ", hosts),
                     "If it fails, the whole drive stops, however many servers it has. Move the directory to the "
-                    + "embedded PostgreSQL, which three full servers replicate, or to a cluster with standbys.");
+                    + "embedded PostgreSQL, which three servers replicate, or to a cluster with standbys.");
         }
         return Optional.empty();
     }
 
     private Optional<Check> settings() {
         List<String> unsafe = copies.unsafeSettings();
-        return unsafe.isEmpty() ? Optional.empty() : warning("A power cut can lose names and accounts",
+        return unsafe.isEmpty() ? Optional.empty() : warning("A power cut can lose folders and accounts",
                 "Turn on " + String.join(" and ", unsafe) + " in the database of the directory.");
     }
 

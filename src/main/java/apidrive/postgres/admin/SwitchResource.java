@@ -93,7 +93,7 @@ public final class SwitchResource {
 
     private GroupStatus read() {
         return status.get().orElseThrow(() -> SWITCH_REFUSED.because("the directory has no standbys that these "
-                + "servers manage. Add full servers; switch a PostgreSQL cluster of your own with its tools"));
+                + "servers manage. Add servers; switch a PostgreSQL cluster of your own with its tools"));
     }
 
     private static Server successor(GroupStatus now, Optional<NodeId> target) {

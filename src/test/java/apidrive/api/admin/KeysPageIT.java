@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The admin page asks for a copy of the master key, and creates join tokens. */
 class KeysPageIT {
-    private static final String REMINDER = "Save the master key elsewhere";
+    private static final String REMINDER = "Save the drive’s encryption key elsewhere";
 
     @TempDir
     private Path folder;

@@ -137,7 +137,7 @@ class NetworkPageIT extends NetworkPageFixture {
         firstNode.database().execute("""
                 INSERT INTO apidrive.piece_data (directory, key, size, data)
                 VALUES (gen_random_uuid(), gen_random_uuid(), 1, 'x')""");
-        browser.click("Drain");
+        browser.click("Move data away");
         browser.awaitNotice("This server is draining");
         browser.await("that a piece is left", () -> browser.text().contains("1 piece left to move: do not switch"));
         firstNode.database().execute("DELETE FROM apidrive.piece_data");

@@ -99,7 +99,7 @@ class OverviewPageIT {
         admin.json("PUT", "network/state", "State", "read-only");
 
         browser.show("overview");
-        browser.awaitText("The space “mara” is nearly full");
+        browser.awaitText("The storage of “mara” is nearly full");
         assertThat(browser.text()).contains(" is read-only").doesNotContain("healthy");
         assertThat(browser.find("[data-key=membership] a").getDomProperty("href"))
                 .endsWith("/docs/operate/health.html#membership");
@@ -171,7 +171,7 @@ class OverviewPageIT {
         browser.awaitText("Everything else");
         browser.awaitText("plan.txt\nmara: saved");
         assertThat(browser.driver.executeScript("""
-                const bars = [...document.querySelectorAll('[aria-label="Largest spaces"] progress')];
+                const bars = [...document.querySelectorAll('[aria-label="Largest users of storage"] progress')];
                 return bars.reduce((sum, bar) => sum + bar.value, 0) === bars.at(-1).max"""))
                 .isEqualTo(true);
     }

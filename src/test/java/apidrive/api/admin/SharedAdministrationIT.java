@@ -56,7 +56,7 @@ class SharedAdministrationIT {
             Path file = Files.writeString(folder.resolve("token"), token);
             Awaitility.await().untilAsserted(() ->
                     assertThat(Cli.run("status", "--server", staying.uri(""), "--token-file", file).out())
-                            .contains("No machine may fail now", "one copy", "WARNING: A power cut"));
+                            .contains("At risk if a machine fails", "one copy", "WARNING: A power cut"));
         }
     }
 

@@ -38,7 +38,7 @@ class DemoIT {
             Pattern.compile("(?m)^(\\d+) +(\\d+) +(zone-\\d+) +(http\\S+)/ +(http\\S+/admin/#\\S+)$");
     private static final String READY = "Ctrl-C stops everything";
     private static final String INSUFFICIENT_PRIVILEGE = "42501";
-    private static final String MAY_FAIL = "Any one machine may fail now";
+    private static final String MAY_FAIL = "Safe if any one machine fails";
     private static final int FILE_BYTES = 3_000_000;
 
     /** A line of the table. */
@@ -85,7 +85,7 @@ class DemoIT {
                     .contains("To start it again, in another terminal: java -jar ");
             await().until(() -> processes().stream()
                     .noneMatch(process -> commandLine(process).contains(lostFolder.toString())));
-            awaitText(browser, lost.page().getAuthority() + " stopped answering; 127.0.0.", "No machine may fail now");
+            awaitText(browser, lost.page().getAuthority() + " stopped answering; 127.0.0.", "At risk if a machine fails");
             await().untilAsserted(() ->
                     assertThat(get(rows.get(0).page().resolve("/api/drive/files/public/samples/"))).contains("large"));
             assertThat(client("down", "cp", "drive:@public/" + file.getFileName(), folder.resolve("back").toString(),

@@ -18,7 +18,7 @@ public final class DriveChecks {
     public static Check directory(DirectoryState state) {
         return switch (state) {
             case UP -> Check.ok("The directory answers");
-            case STORAGE_NODE -> Check.unknown("A storage server knows only its own health", "Ask a full server.");
+            case STORAGE_NODE -> Check.unknown("A storage server knows only its own health", "Ask another server.");
             default -> Check.critical("Files and accounts are unavailable", state.reason() + " " + state.advice());
         };
     }
