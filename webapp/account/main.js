@@ -1,10 +1,10 @@
 // The account page. The URL fragment names a view. Without one, a signed-in user goes on to the Files page.
 
-import { el } from '../shared/dom.js';
+import { markPlace, placeLink, showPerson, signOutAndLeave } from '../shared/frame.js';
 import { DriveUnavailable } from '../shared/http.js';
-import { faceTile, icon } from '../shared/icons.js';
-import { router, errorCard } from '../shared/parts.js';
-import { loadSession, missingDirectory, signOut } from '../shared/session.js';
+import { t } from '../shared/language.js';
+import { router } from '../shared/parts.js';
+import { loadSession, missingDirectory } from '../shared/session.js';
 import { finishSignOn, forwardConfirmation, isBackFromProvider } from '../shared/sign-on.js';
 import { consentForm } from './consent.js';
 import { deviceConsent } from './device-consent.js';
@@ -49,8 +49,9 @@ const show = router(async () => {
   if (!isSignedIn && await missingDirectory()) {
     throw new DriveUnavailable(); // a form could not work
   }
-  byId('side').hidden = !isSignedIn || ['authorize', 'connect', 'program', 'provider-failed'].includes(wanted);
-  byId('sign-out').hidden = !isSignedIn && !session.NeedsSecondFactor;
+  byId('side').hidden = !isSignedIn || !VIEWS.has(wanted);
+  byId('sign-out').hidden = isSignedIn || !session.NeedsSecondFactor;
+  showPerson(isSignedIn ? session : null);
   if (isPasswordLink) {
     return passwordLinkForm(wanted, startOver);
   }
@@ -77,27 +78,9 @@ const show = router(async () => {
   if (!VIEWS.has(wanted)) {
     return proceed();
   }
-  showSide(session, wanted);
+  markPlace(`#${wanted}`);
   return VIEWS.get(wanted).build({ session, reload: show, place: rest[0] });
 });
-
-function showSide(session, current) {
-  const name = session.DisplayName || session.Account;
-  if (!byId('tabs').hasChildNodes()) {
-    byId('tabs')
-      .append(el('a', { href: '../drive/' }, icon('left'), 'Back to files'),
-        ...Array.from(VIEWS, ([key, view]) => el('a', { href: `#${key}` }, icon(view.icon), view.title)),
-        el('a', { href: '../admin/', id: 'administration' }, icon('server'), 'Administration'));
-  }
-  byId('who').replaceChildren(faceTile(name),
-    el('div', {}, el('b', {}, name), name !== session.Account && el('small', {}, session.Account)));
-  byId('administration').hidden = !session.IsAdministrator;
-  for (const link of byId('tabs').querySelectorAll('a')) {
-    link.ariaCurrent = link.hash === `#${current}` ? 'page' : null;
-  }
-  // on a phone the tabs are one scrolling row
-  byId('tabs').querySelector('[aria-current]').scrollIntoView({ block: 'nearest', inline: 'center' });
-}
 
 /** Goes on to `fragment` or the files, and removes a used token from the address and the history. */
 function startOver(fragment = '') {
@@ -117,15 +100,8 @@ function goTo(place) {
   return new Promise(() => {});
 }
 
-async function leave() {
-  try {
-    await signOut();
-    location.replace('./');
-  } catch (failure) {
-    byId('main').replaceChildren(errorCard(failure, leave, 'You are still signed in'));
-  }
-}
-
-byId('sign-out').addEventListener('click', leave);
+byId('places').append(placeLink('../drive/', 'left', t('Back to files')),
+  ...Array.from(VIEWS, ([key, view]) => placeLink(`#${key}`, view.icon, view.title)));
+byId('sign-out').addEventListener('click', signOutAndLeave);
 restorePlace();
 show();

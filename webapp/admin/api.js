@@ -10,15 +10,16 @@ const BASE = '../api/admin/';
  */
 export const signIn = (token) => post('session', { Token: token });
 
-/** Returns the administrator's session, or throws HttpError 401 or 403. Works without the directory. */
+/** Continues the administrator's session, or throws HttpError 401 or 403. Works without the directory. */
 export async function resume() {
-  const session = await get('session');
-  useCsrf(session.Csrf);
-  return session;
+  useCsrf((await get('session')).Csrf);
 }
 
-/** The name of the administrator's account, or null after a sign-in by link or token. Needs the directory. */
-export const ownAccount = async () => (await send('GET', drive('session'))).Account;
+/** The session as the other pages have it. Needs the directory. */
+export const ownSession = () => send('GET', drive('session'));
+
+/** The name of the administrator's account, or null after a sign-in by link or token. */
+export const ownAccount = async () => (await ownSession()).Account;
 
 export const signOut = () => remove('session');
 

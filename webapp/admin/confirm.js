@@ -1,36 +1,29 @@
 // Asks for a typed confirmation before a destructive action.
 
-const dialog = /** @type {HTMLDialogElement} */ (document.getElementById('confirm'));
-const input = /** @type {HTMLInputElement} */ (document.getElementById('confirm-input'));
-const yes = /** @type {HTMLButtonElement} */ (document.getElementById('confirm-yes'));
-let expected = '';
-
-input.addEventListener('input', () => {
-  yes.disabled = input.value.trim().toLowerCase() !== expected;
-});
-document.getElementById('confirm-no').addEventListener('click', () => dialog.close('no'));
-document.getElementById('confirm-form').addEventListener('submit', (event) => {
-  event.preventDefault();
-  dialog.close('yes');
-});
+import { VERBATIM, button, field, form, openDialog, submit } from '../shared/forms.js';
+import { el } from './dom.js';
 
 /**
  * Opens the dialog. Resolves with true if the user types the word (case-insensitive) and confirms.
  * @param {{title: string, text: string, word: string, button: string}} question
  * @returns {Promise<boolean>}
  */
-export function confirmByTyping({ title, text, word, button }) {
-  document.getElementById('confirm-title').textContent = title;
-  document.getElementById('confirm-text').textContent = text;
-  document.getElementById('confirm-label').textContent = `Type ${word} to confirm`;
-  yes.textContent = button;
-  yes.disabled = true;
-  input.value = '';
-  expected = word.toLowerCase();
-  dialog.returnValue = 'no';
-  dialog.showModal();
-  input.focus();
-  return new Promise((resolve) => {
-    dialog.addEventListener('close', () => resolve(dialog.returnValue === 'yes'), { once: true });
-  });
+export async function confirmByTyping({ title, text, word, button: label }) {
+  const dialog = openDialog(title);
+  const yes = Object.assign(submit(label, 'danger'), { id: 'confirm-yes', disabled: true });
+  const input = ({ target }) => {
+    yes.disabled = target.value.trim().toLowerCase() !== word.toLowerCase();
+  };
+  let isConfirmed = false;
+  dialog.show(
+    form([el('p', {}, text), field(`Type ${word} to confirm`, { id: 'confirm-input', ...VERBATIM, input })], [
+      button('Cancel', dialog.close),
+      yes,
+    ], () => {
+      isConfirmed = true;
+      dialog.close();
+    }),
+  );
+  await dialog.closed;
+  return isConfirmed;
 }

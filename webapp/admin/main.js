@@ -1,9 +1,10 @@
 // Signs in, and shows one view at a time. The URL fragment names the view, then the item to show: #files/public/
 
+import { driveName } from '../shared/brand.js';
 import { CodeNeeded, DriveUnavailable, RETRY_PAUSE, withMessages } from '../shared/http.js';
 import { sentence } from '../shared/format.js';
+import { markPlace, placeLink, showPerson } from '../shared/frame.js';
 import { helpUrl } from '../shared/help.js';
-import { icon } from '../shared/icons.js';
 import { missingDirectory, signIn } from '../shared/session.js';
 import { loadSignOn, signOnForm } from '../shared/sign-on.js';
 import * as api from './api.js';
@@ -30,15 +31,11 @@ let lacksAccount = false;
 let closeView = () => {};
 let latestRender = 0; // views shown so far
 
-byId('tabs').append(
-  ...Object.entries(VIEWS).map(([name, view]) =>
-    el('li', {}, el('a', { href: `#${name}` }, icon(view.icon), view.title))
-  ),
-);
+byId('places').append(...Object.entries(VIEWS).map(([name, view]) => placeLink(`#${name}`, view.icon, view.title)));
 byId('own-url').textContent = new URL('..', location.href).href.slice(0, -1);
 byId('skip').addEventListener('click', (event) => {
   event.preventDefault(); // the fragment names the view
-  byId(byId('app').hidden ? 'account' : 'content').focus();
+  byId(byId('app').hidden ? 'account' : 'main').focus();
 });
 
 byId('sign-in-form').addEventListener('submit', async (event) => {
@@ -64,11 +61,6 @@ byId('password-form').addEventListener('submit', async (event) => {
   }
 });
 byId('create-account').addEventListener('click', () => attempt(createOwnAccount));
-byId('sign-out').addEventListener('click', async () => {
-  closeView();
-  await api.signOut().catch(() => {});
-  location.replace('./');
-});
 addEventListener('hashchange', () => (TOKEN.test(location.hash) ? start() : show()));
 
 start();
@@ -86,19 +78,19 @@ async function openSession(authenticate, quietly = false) {
   byId('sign-in-error').textContent = '';
   try {
     await authenticate();
-    const session = await api.resume()
+    await api.resume()
       .catch(withMessages({ 403: 'You are signed in, but this page is only for administrators.' }));
-    api.ownAccount().then((account) => {
-      lacksAccount = account === null;
-      if (!lacksAccount) {
-        Object.assign(byId('name'), { textContent: session.Name, href: '../account/' });
+    showPerson({ Account: null, DisplayName: 'Admin' }, signOut);
+    api.ownSession().then((own) => {
+      lacksAccount = own.Account === null;
+      if (!lacksAccount && !byId('app').hidden) {
+        showPerson(own, signOut);
       }
       suggestAccount();
       return lacksAccount && api.get('policy').then(urgeFirstAccount);
     }).catch(() => {}); // while the directory is unavailable, no account can be created
-    byId('name').textContent = 'Admin';
     byId('sign-in').hidden = true;
-    byId('who').hidden = false;
+    byId('side').hidden = false;
     byId('app').hidden = false;
     const node = await api.get('node');
     byId('where').textContent = `${node.Url} · ${node.Version}`;
@@ -106,6 +98,12 @@ async function openSession(authenticate, quietly = false) {
   } catch (error) {
     await showSignIn(lacksDirectory(error) || (quietly && error.status === 401) ? '' : error.message);
   }
+}
+
+async function signOut() {
+  closeView();
+  await api.signOut().catch(() => {});
+  location.replace('./');
 }
 
 function suggestAccount() {
@@ -132,7 +130,7 @@ async function showSignIn(reason) {
     return;
   }
   byId('sign-on').replaceChildren(Oidc ? signOnForm(`Sign in with ${Oidc}`) : '');
-  byId('password-form').querySelector('button').classList.toggle('quiet', Boolean(Oidc));
+  byId('password-form').querySelector('button').classList.toggle('primary', !Oidc);
   showSignInForms(directory, reason);
   if (directory && !isStorageServer(directory)) {
     setTimeout(async () => {
@@ -141,7 +139,8 @@ async function showSignIn(reason) {
     }, RETRY_PAUSE);
   }
   byId('app').hidden = true;
-  byId('who').hidden = true;
+  byId('side').hidden = true;
+  showPerson(null);
   byId('sign-in').hidden = false;
   byId('sign-in-error').textContent = reason;
   byId(inputById('account').value ? 'password' : 'account').focus();
@@ -159,15 +158,8 @@ async function show() {
   delete document.documentElement.dataset.ready;
   closeView();
   closeView = () => {};
-  for (const link of byId('tabs').querySelectorAll('a')) {
-    if (link.hash === `#${name}`) {
-      link.setAttribute('aria-current', 'page');
-      link.scrollIntoView({ block: 'nearest', inline: 'center' }); // on a phone the tabs are one scrolling row
-    } else {
-      link.removeAttribute('aria-current');
-    }
-  }
-  document.title = `${title} · API Drive`;
+  markPlace(`#${name}`);
+  document.title = `${title} · ${driveName}`;
   byId('help').setAttribute('href', helpUrl(help));
   notify('');
   suggestAccount();
@@ -195,7 +187,7 @@ function replaceView(header, view) {
   byId('view').replaceChildren(header ?? '', view);
   if (focused) {
     const tab = focused.closest('.sections') && header?.querySelector('[aria-current]');
-    (tab ?? byId('content')).focus({ preventScroll: true });
+    (tab ?? byId('main')).focus({ preventScroll: true });
   }
 }
 

@@ -1,15 +1,14 @@
-// What surrounds the list: the account's menu, the sidebar, the heading, and the texts for empty views.
+// What surrounds the list: the places in the sidebar, the heading, and the texts for empty views.
 
 import { isFolder } from '../shared/shares.js';
 import { driveName } from '../shared/brand.js';
 import { el, replaceIfChanged } from '../shared/dom.js';
-import { bytes, dayAndTime, sentence } from '../shared/format.js';
+import { bytes, dayAndTime } from '../shared/format.js';
 import { button } from '../shared/forms.js';
-import { faceTile, icon } from '../shared/icons.js';
+import { placeLink } from '../shared/frame.js';
+import { icon } from '../shared/icons.js';
 import { t } from '../shared/language.js';
 import { empty } from '../shared/parts.js';
-import { signOut } from '../shared/session.js';
-import { toast } from '../shared/toast.js';
 import { account, foldersAbove, isManager, isOwn, isReceived, isViewer, may, mayPurge, mayRewind, mayShare, titleOf,
   topFolders } from './account.js';
 import { openActivity } from './activity.js';
@@ -20,36 +19,11 @@ import { isEncrypted } from './crypto/keyring.js';
 import { createTextFile } from './editor/actions.js';
 import { encrypt, openKeys } from './locked.js';
 import { openMenu } from '../shared/menu.js';
-import { setUpNews } from './news.js';
 import { openRewind } from './rewind/dialog.js';
 import { grouped, membersOf } from './trash-groups.js';
 
 const byId = (id) => document.getElementById(id);
 const fill = (id, ...children) => replaceIfChanged(byId(id), ...children);
-
-export function setUpFrame(session) {
-  const name = session.DisplayName || session.Account;
-  const page = (label, picture, url) => ({ label, icon: picture, run: () => location.assign(url) });
-  const leave = () =>
-    signOut().then(() => location.replace('../account/'),
-      (failure) => toast(`You are still signed in. ${sentence(failure.message)}`, { stays: true }));
-  setUpNews();
-  byId('open-side').append(icon('menu'));
-  byId('places').addEventListener('click', () => byId('side').togglePopover(false));
-  byId('me').append(faceTile(name));
-  byId('me').addEventListener('click', () =>
-    openMenu(byId('me'), name, [
-      [
-        page('Account and password', 'lock', '../account/#security'),
-        page('Devices', 'screen', '../account/#devices'),
-        page('Apps and keys', 'key', '../account/#apps'),
-        page('Notifications', 'bell', '../account/#notifications'),
-        ...session.IsAdministrator ? [page('Administration', 'server', '../admin/')] : [],
-        page('Documentation', 'info', '../docs/'),
-      ],
-      [{ label: 'Sign out', icon: 'out', run: leave }],
-    ]));
-}
 
 /** `currentView` returns the view on the page; buttons call it when they are pressed. */
 export function showFrame(currentView, uploads) {
@@ -84,8 +58,7 @@ function allowSearch(isAllowed) {
 function places({ lockedSpace, past, folder = past ?? (lockedSpace && { Space: lockedSpace }), hash, isTrash }) {
   const top = folder && (isReceived(folder) ? '#received' : folderHash({ Space: folder.Space, Path: '' }));
   const current = isTrash ? '#trash' : top ?? hash;
-  const link = (href, picture, text) =>
-    el('a', { href, 'aria-current': href === current && 'page' }, icon(picture), text);
+  const link = (href, picture, text) => placeLink(href, picture, text, href === current);
   const [own, ...groups] = topFolders();
   const publicFiles = !account.isDrivePrivate && groups.pop();
   return [

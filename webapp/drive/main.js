@@ -4,6 +4,7 @@ import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
 import { button } from '../shared/forms.js';
+import { showNewsWith, showPerson } from '../shared/frame.js';
 import { DriveUnavailable, RETRY_PAUSE } from '../shared/http.js';
 import { UNAVAILABLE, errorCard } from '../shared/parts.js';
 import { loadSession } from '../shared/session.js';
@@ -13,7 +14,7 @@ import { currentAddress, goToSignIn, keyInParent, parentOf } from './address.js'
 import { closeDetails, updateDetails } from './details.js';
 import { updateEditor } from './editor/actions.js';
 import { follow } from './follow.js';
-import { setUpFrame, showFrame } from './frame.js';
+import { showFrame } from './frame.js';
 import { focusList, keepScrollPosition, reveal, runShortcut, selectAll, selectKey, showList,
   showUploads } from './list.js';
 import { closeFile, openFile, updateViewer } from './open-file.js';
@@ -209,7 +210,8 @@ function start(session) {
   account.isDrivePrivate = session.PublicAccess === 'none';
   account.sendsMail = session.SendsMail;
   history.scrollRestoration = 'manual';
-  setUpFrame(session);
+  showNewsWith(async (news) => (await import('./news.js')).openNews(news));
+  showPerson(session);
   addEventListener('hashchange', navigate);
   addEventListener('keydown', handleKey);
   addEventListener('online', load);

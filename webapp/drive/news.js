@@ -1,41 +1,18 @@
-// The button in the top bar that counts alerts, new shares, collected files and stopped links, and its dialog.
+// The dialog of the bell: alerts, new shares, collected files and stopped links.
 
 import { alertHash, alertTitle } from '../shared/alerts.js';
 import { el } from '../shared/dom.js';
 import { date, plural, sentence } from '../shared/format.js';
 import { iconButton, openDialog } from '../shared/forms.js';
 import { drive, send } from '../shared/http.js';
-import { icon, iconTile } from '../shared/icons.js';
+import { iconTile } from '../shared/icons.js';
 import { row } from '../shared/parts.js';
 import { isFolder, nameOf, noteOf, tileOf } from '../shared/shares.js';
 import { isOwn } from './account.js';
 import { folderHash } from './address.js';
 
-const INTERVAL = 60_000; // ms between two requests of a page that is in view
-const bell = document.getElementById('news');
-let news;
-
-export function setUpNews() {
-  bell.addEventListener('click', openNews);
-  document.addEventListener('visibilitychange', load);
-  setInterval(load, INTERVAL);
-  load();
-}
-
-async function load() {
-  const found = !document.hidden && await send('GET', drive('account/news')).catch(() => null);
-  if (found) {
-    news = found;
-    const count = news.Alerts.length + news.Shares.length + news.Arrivals.length + news.StoppedLinks.length;
-    bell.replaceChildren(icon('bell'), el('span', {}, count));
-    bell.ariaLabel = `News: ${count}`;
-    bell.classList.toggle('alarming', news.Alerts.length > 0);
-    bell.hidden = count === 0;
-  }
-}
-
-async function openNews() {
-  const { Alerts, Shares, Arrivals, StoppedLinks, Until } = news;
+/** Resolves when the dialog is closed. */
+export async function openNews({ Alerts, Shares, Arrivals, StoppedLinks, Until }) {
   const dialog = openDialog('News');
   const items = [
     ...Shares.map((share) => ({
@@ -66,7 +43,6 @@ async function openNews() {
   );
   await send('POST', drive('account/news/seen'), { Until }).catch(() => {}); // then they appear again
   await dialog.closed;
-  await load();
 }
 
 function alertRow(alert, dialog) {

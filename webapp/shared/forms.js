@@ -220,6 +220,7 @@ export function form(fields, buttons, act) {
         await act(valuesOf(element), /** @type {HTMLButtonElement} */ (event.submitter));
       } catch (failure) {
         error.textContent = sentence(failure.message);
+        error.scrollIntoView({ block: 'nearest' });
       }
       element.removeAttribute('aria-busy');
     },

@@ -10,6 +10,7 @@ import { cleanUp as cleanUpSinks } from './sinks.js';
 import { cleanUp as cleanUpUploads } from '../shared/transfer/unfinished.js';
 import { isUploading, showEarlier, upload } from './uploads.js';
 import { lifetime } from '../shared/format.js';
+import { t } from '../shared/language.js';
 
 const advanced = /** @type {HTMLDetailsElement} */ (document.getElementById('advanced'));
 const days = /** @type {HTMLSelectElement} */ (document.getElementById('days'));
@@ -80,7 +81,10 @@ addEventListener('focus', showAccess); // another tab may have signed in or out
 
 await sessionLoaded;
 send('GET', drive('slots')).then((slots) => {
-  document.getElementById('lifetime').textContent = lifetime(slots.Lifetime);
+  document.getElementById('lifetime').textContent = t(
+    'Unlike an upload, your file is deleted {lifetime} after its last use.',
+    { lifetime: lifetime(slots.Lifetime) },
+  );
 }).catch(() => {}); // the page's text also makes sense without the lifetime
 showEarlier();
 cleanUpUploads();

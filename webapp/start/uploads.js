@@ -3,7 +3,8 @@
 import { copyWithFeedback } from '../shared/copy.js';
 import { reasonOf } from '../shared/transfer/failure.js';
 import { add, finished, forget, isSame } from './finished.js';
-import { button } from '../shared/forms.js';
+import { el } from '../shared/dom.js';
+import { button, openDialog } from '../shared/forms.js';
 import { Cancelled } from '../shared/transfer/gate.js';
 import { windowsWarning } from '../shared/names.js';
 import { MAX_FILES_IN_LINK, exists, link, remove } from '../shared/object.js';
@@ -18,7 +19,6 @@ const DAY = 86_400_000; // ms
 const EARLIER = 10; // rows of earlier uploads that show without a click
 
 const list = document.getElementById('upload-rows');
-const dialog = /** @type {HTMLDialogElement} */ (document.getElementById('delete'));
 const entries = new Map(); // the entries of finished.js, by row
 let queue = [];
 let running = 0;
@@ -148,16 +148,16 @@ async function showAgain(entry) {
 
 /** Asks whether to delete the file or only its row. */
 function confirmDelete(row, entry) {
-  dialog.querySelector('span').textContent = entry.name;
-  dialog.returnValue = '';
-  dialog.addEventListener('close', () => {
-    if (dialog.returnValue === 'forget') {
-      drop(row);
-    } else if (dialog.returnValue === 'delete') {
-      erase(row, entry);
-    }
-  }, { once: true });
-  dialog.showModal();
+  const dialog = openDialog(t('Delete {name}?', { name: entry.name }));
+  const answer = (label, act, kind) =>
+    button(label, () => {
+      dialog.close();
+      act();
+    }, kind);
+  dialog.show(el('p', {}, t('Your upload is deleted. Its link stops working, unless others uploaded the same file. '
+    + 'You cannot undo this.')),
+    el('div', { class: 'buttons' }, answer(t('Keep file, remove from list'), () => drop(row), 'quiet first'),
+      button(t('Cancel'), dialog.close), answer(t('Delete'), () => erase(row, entry), 'danger')));
 }
 
 async function erase(row, entry) {

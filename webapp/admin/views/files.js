@@ -81,7 +81,7 @@ function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
       el('div', { class: 'aside' },
         el('p', {},
           'Their storage is freed after a few days. Until then, a restored backup of the database has all its files.'),
-        el('button', { class: 'quiet', type: 'button', click: () => attempt(() => freeDeleted({ notify })) },
+        el('button', { class: 'button', type: 'button', click: () => attempt(() => freeDeleted({ notify })) },
           'Free it now'))));
   attempt(async () => {
     const [usage, { Uploads }] = await Promise.all([api.get('spaces'), api.get('storage')]);
@@ -138,7 +138,7 @@ async function showFolder(view, place, attempt, notify) {
             && el('a', { class: 'spread', href: readsOf('file', entry.Id), 'aria-label': `Reads of ${entry.Name}` },
               'Reads'),
             el('button', {
-              class: 'small quiet danger',
+              class: 'button small danger',
               type: 'button',
               'aria-label': `Delete ${entry.Name}`,
               click: () => drop(entry),
@@ -151,13 +151,13 @@ async function showFolder(view, place, attempt, notify) {
         ? ''
         : el('div', { class: 'row end' },
           el('button', {
-            class: 'quiet',
+            class: 'button',
             type: 'button',
             disabled: pages.length === 1,
             click: turnPage(() => pages.pop()),
           }, 'Previous'),
           el('button', {
-            class: 'quiet',
+            class: 'button',
             type: 'button',
             disabled: found.Next === null,
             click: turnPage(() => pages.push(found.Next)),

@@ -37,7 +37,7 @@ export async function showHifadhi(view, attempt, notify) {
         kind: 'actions',
         cell: (one) =>
           el('button', {
-            class: 'small quiet danger',
+            class: 'button small danger',
             type: 'button',
             'aria-label': `Revoke access to ${one.File}`,
             click: () => revoke(one),

@@ -32,7 +32,7 @@ export const people = {
       kind: 'actions',
       cell: (one) =>
         el('button', {
-          class: 'small quiet',
+          class: 'button small',
           type: 'button',
           'aria-label': `Edit ${one.Name}`,
           click: () => tools.attempt(() => edit(one, accounts, tools)),
@@ -72,17 +72,22 @@ export const people = {
     view.replaceChildren(
       el('div', { class: 'head' }, el('h1', {}, 'People'),
         el('div', { class: 'row' },
-          el('button', { class: 'quiet', type: 'button', click: () => createGroup(accounts, groups, tools) },
+          el('button', { class: 'button', type: 'button', click: () => createGroup(accounts, groups, tools) },
             'New group'),
-          el('button', { class: 'quiet', type: 'button', click: () => tools.attempt(() => inviteMany(tools)) },
+          el('button', { class: 'button', type: 'button', click: () => tools.attempt(() => inviteMany(tools)) },
             'Invite several'),
-          el('button', { type: 'button', click: () => tools.attempt(() => invite(tools)) }, 'Invite a person'))),
-      all.length < FILTER_THRESHOLD ? '' : card('', el('input', {
-        type: 'search',
-        placeholder: 'Search by name',
-        'aria-label': 'Search by name',
-        input: ({ target }) => draw(target.value.trim().toLowerCase()),
-      })),
+          el('button', { class: 'button primary', type: 'button', click: () => tools.attempt(() => invite(tools)) },
+            'Invite a person'))),
+      all.length < FILTER_THRESHOLD
+        ? ''
+        : card('',
+          el('input', {
+            class: 'input',
+            type: 'search',
+            placeholder: 'Search by name',
+            'aria-label': 'Search by name',
+            input: ({ target }) => draw(target.value.trim().toLowerCase()),
+          })),
       lists,
     );
   },

@@ -19,7 +19,13 @@ export const shares = {
     let all = [];
     let next = null;
     const label = 'Search by file, folder, person or state';
-    const search = el('input', { type: 'search', placeholder: label, 'aria-label': label, input: () => draw() });
+    const search = el('input', {
+      class: 'input',
+      type: 'search',
+      placeholder: label,
+      'aria-label': label,
+      input: () => draw(),
+    });
     const box = el('div');
     const load = async () => {
       const page = await api.get(next ? `shares?after=${next}` : 'shares');
@@ -70,7 +76,7 @@ export const shares = {
           ? ''
           : el('div', { class: 'aside' },
             el('p', {}, `The list and the search cover ${count(all.length)} shares so far.`),
-            el('button', { class: 'quiet', type: 'button', click: () => attempt(load) }, 'Load more')),
+            el('button', { class: 'button', type: 'button', click: () => attempt(load) }, 'Load more')),
       );
     };
     await load();

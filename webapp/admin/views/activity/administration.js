@@ -32,7 +32,7 @@ export const administration = {
         ], rows, 'The audit log is empty.'),
         isLast
           ? ''
-          : el('div', { class: 'row end' }, el('button', { class: 'quiet', type: 'button', click: more }, 'Older')),
+          : el('div', { class: 'row end' }, el('button', { class: 'button', type: 'button', click: more }, 'Older')),
       );
     const more = () => attempt(async () => {
       const older = await api.get(`audit?limit=${ROWS}&before=${rows.at(-1).Number}`);

@@ -76,7 +76,7 @@ const COLUMNS = [
 export const files = {
   title: 'Changes of files',
   async show(view, { attempt }) {
-    const action = el('label', {}, 'Action',
+    const action = el('label', { class: 'labelled' }, 'Action',
       el('select', { name: 'action' }, Object.entries(ACTIONS).map(([value, text]) => el('option', { value }, text))));
     view.replaceChildren(intro('Who changed which file, and what administrators read of other people’s files.'),
       await logCard({ route: 'changes', caption: 'Changes', columns: COLUMNS, fields: [action] }, attempt));

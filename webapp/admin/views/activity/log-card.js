@@ -13,13 +13,14 @@ const MOST_REQUESTS = 10; // for one click; an answer may have no row, and only 
  * parts of the form, and `fixed` has the parameters that each search gets.
  */
 export async function logCard({ route, caption, columns, fields = [], fixed = {} }, attempt) {
-  const field = (label, name, type) => el('label', {}, label, el('input', { name, type, autocapitalize: 'none' }));
+  const field = (label, name, type) =>
+    el('label', { class: 'labelled' }, label, el('input', { name, type, autocapitalize: 'none' }));
   const download = el('a', { class: 'button quiet', download: true }, 'Export as CSV');
   const results = el('div');
   const form = el('form', { class: 'row log-filter', role: 'search', submit, input: updateLink },
     field('Files of', 'space', 'text'), field('Who', 'actor', 'text'), field('Path contains', 'path', 'text'), fields,
     field('First day', 'from', 'date'), field('Last day', 'to', 'date'),
-    el('div', { class: 'row end' }, download, el('button', {}, 'Search')));
+    el('div', { class: 'row end' }, download, el('button', { class: 'button primary' }, 'Search')));
   let latest = 0;
 
   function submit(event) {
@@ -40,7 +41,7 @@ export async function logCard({ route, caption, columns, fields = [], fixed = {}
         next === null
           ? ''
           : el('div', { class: 'row end' },
-            el('button', { class: 'quiet', type: 'button', click: () => attempt(() => search(filter, all, next)) },
+            el('button', { class: 'button', type: 'button', click: () => attempt(() => search(filter, all, next)) },
               'Older')));
     }
   }

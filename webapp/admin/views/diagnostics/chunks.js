@@ -1,10 +1,11 @@
 // The chunks of this node, paged by id.
 
 import * as api from '../../api.js';
+import { iconButton } from '../../../shared/forms.js';
+import { openMenu } from '../../../shared/menu.js';
 import { confirmByTyping } from '../../confirm.js';
 import { card, el, intro, table } from '../../dom.js';
 import { ago, at, bytes, date } from '../../format.js';
-import { rowMenu } from '../../menu.js';
 
 const ROWS = 50;
 const CONFIRM_CHARS = 8; // characters of an id that must be typed to block it
@@ -48,21 +49,26 @@ export const chunks = {
             title: 'Actions',
             spoken: true,
             kind: 'actions',
-            cell: (row) => rowMenu(row.Id, [
-              ...(row.Pinned ? [] : [['Renew', () => renew(row)]]),
-              row.Blocked ? ['Unblock', () => unblock(row.Id)] : ['Block', () => block(row.Id)],
-            ]),
+            cell: (row) =>
+              iconButton('more', 'Actions', row.Id, ({ currentTarget }) => openMenu(currentTarget, row.Id, [
+                row.Pinned ? [] : [{ label: 'Renew', icon: 'clock', run: () => renew(row) }],
+                [
+                  row.Blocked
+                    ? { label: 'Unblock', icon: 'unlock', run: () => unblock(row.Id) }
+                    : { label: 'Block', icon: 'lock', run: () => block(row.Id) },
+                ],
+              ])),
           },
         ], found.Chunks, search.value ? 'No chunk id starts with this text.' : 'This server has no chunks yet.'),
         el('div', { class: 'row end', hidden: pages.length === 1 && found.Next === null },
           el('button', {
-            class: 'quiet',
+            class: 'button',
             type: 'button',
             disabled: pages.length === 1,
             click: turnPage(() => pages.pop()),
           }, 'Previous'),
           el('button', {
-            class: 'quiet',
+            class: 'button',
             type: 'button',
             disabled: found.Next === null,
             click: turnPage(() => pages.push(found.Next)),
@@ -89,7 +95,7 @@ export const chunks = {
     };
     const unblock = (id) => change(() => api.remove(`blocks/${id}`), `${id} is unblocked.`);
     const unblockButton = (id) =>
-      el('button', { class: 'small quiet', type: 'button', 'aria-label': `Unblock ${id}`, click: () => unblock(id) },
+      el('button', { class: 'button small', type: 'button', 'aria-label': `Unblock ${id}`, click: () => unblock(id) },
         'Unblock');
     const change = (action, message) => attempt(async () => {
       await action();
@@ -112,8 +118,8 @@ export const chunks = {
             event.preventDefault();
             block(id.value.trim());
           },
-        }, el('label', {}, 'Block a chunk, or an object by its root', id),
-          el('button', { class: 'quiet danger', type: 'submit' }, 'Block')),
+        }, el('label', { class: 'labelled' }, 'Block a chunk, or an object by its root', id),
+          el('button', { class: 'button danger', type: 'submit' }, 'Block')),
         table('Blocked chunks', [
           { title: 'Id', kind: 'mono nowrap', cell: (row) => row.Id },
           { title: 'Blocked', kind: 'nowrap', cell: (row) => el('span', { title: at(row.Since) }, ago(row.Since)) },
@@ -123,7 +129,7 @@ export const chunks = {
         found.Next === null
           ? ''
           : el('div', { class: 'row end' },
-            el('button', { class: 'quiet', type: 'button', click: () => attempt(() => loadBlocked(found.Next)) },
+            el('button', { class: 'button', type: 'button', click: () => attempt(() => loadBlocked(found.Next)) },
               'Next')));
     };
     view.replaceChildren(intro('The chunks on this server, sorted by id.'),
@@ -135,7 +141,8 @@ export const chunks = {
           pages = [''];
           attempt(load);
         },
-      }, el('label', {}, 'Search by id', search), el('button', { type: 'submit' }, 'Search'))), box, blocked);
+      }, el('label', { class: 'labelled' }, 'Search by id', search),
+        el('button', { class: 'button primary', type: 'submit' }, 'Search'))), box, blocked);
     await Promise.all([load(), loadBlocked()]);
   },
 };

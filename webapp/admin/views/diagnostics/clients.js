@@ -56,7 +56,7 @@ export const clients = {
             spoken: true,
             cell: (row) => [
               el('button', {
-                class: 'small quiet',
+                class: 'button small',
                 type: 'button',
                 'aria-label': `Set limit for ${row.Client}`,
                 click: () => {
@@ -67,7 +67,7 @@ export const clients = {
               ' ',
               row.HasOwnLimit
                 ? el('button', {
-                  class: 'small quiet',
+                  class: 'button small',
                   type: 'button',
                   'aria-label': `Use default for ${row.Client}`,
                   click: () => clear(row),
@@ -77,8 +77,9 @@ export const clients = {
           },
         ], found.Clients, 'No client has stored anything in this period.')),
       card('Set a limit',
-        el('form', { class: 'row', submit: set }, el('label', {}, 'Address', client),
-          el('label', {}, 'Chunks per period', chunks), el('button', { type: 'submit' }, 'Set'))),
+        el('form', { class: 'row', submit: set }, el('label', { class: 'labelled' }, 'Address', client),
+          el('label', { class: 'labelled' }, 'Chunks per period', chunks),
+          el('button', { class: 'button primary', type: 'submit' }, 'Set'))),
     );
   },
 };

@@ -52,7 +52,7 @@ export const database = {
         { title: 'Waiting for', cell: (row) => row.WaitsFor || '–' },
       ], found.Running),
       slowest(found.Slowest),
-      el('div', { class: 'row end' }, el('button', { type: 'button', class: 'quiet', click: reload }, 'Refresh')),
+      el('div', { class: 'row end' }, el('button', { type: 'button', class: 'button', click: reload }, 'Refresh')),
     );
   },
 };

@@ -38,7 +38,7 @@ export const jobs = {
           has: (job) => job.RunsHere,
           cell: (job) =>
             el('button', {
-              class: 'small quiet',
+              class: 'button small',
               type: 'button',
               'aria-label': `Run now: ${job.Name}`,
               click: () => run(job),

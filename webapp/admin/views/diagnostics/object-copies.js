@@ -34,7 +34,7 @@ export function copies(object, attempt, isShown) {
         ? el('div', { class: 'row' },
           el('progress', { max: object.Chunks, value: counts.counted, 'aria-label': 'Chunks counted' }),
           el('p', { class: 'hint' }, `${count(counts.counted)} of ${count(object.Chunks)} chunks`),
-          el('button', { class: 'small quiet', type: 'button', 'data-do': isCounting ? 'stop' : 'run' },
+          el('button', { class: 'button small', type: 'button', 'data-do': isCounting ? 'stop' : 'run' },
             isCounting ? 'Stop' : 'Count all'))
         : null,
       ...(counts.counted === 0 ? [] : [verdict(counts, object), ...tables(counts, known)]),

@@ -48,8 +48,8 @@ export async function objectDetails(id, { attempt, notify, close, isShown }) {
         + '“Block” makes both unreadable.'),
       el('div', { class: 'row end' }, el('a', { class: 'button', href: `../view/#${object.Root}` }, 'Open'),
         el('a', { class: 'button', href: `${address}?download` }, 'Download'),
-        el('button', { class: 'quiet danger', type: 'button', click: block }, 'Block'),
-        el('button', { class: 'quiet danger', type: 'button', click: drop }, 'Delete'))),
+        el('button', { class: 'button danger', type: 'button', click: block }, 'Block'),
+        el('button', { class: 'button danger', type: 'button', click: drop }, 'Delete'))),
     copies(object, attempt, isShown));
 }
 

@@ -30,8 +30,9 @@ export const objects = {
     };
     view.replaceChildren(intro('An object is the content of a file or of an upload, on any server.'),
       card('',
-        el('form', { class: 'row', role: 'search', submit: search }, el('label', {}, 'Root or hash', id),
-          el('button', { type: 'submit' }, 'Find')),
+        el('form', { class: 'row', role: 'search', submit: search },
+          el('label', { class: 'labelled' }, 'Root or hash', id),
+          el('button', { class: 'button primary', type: 'submit' }, 'Find')),
         el('p', { class: 'hint' }, 'Find it by its root, SHA-1, SHA-256 or SHA-512. To find a file by its name, open ',
           el('a', { href: '#files' }, 'Files'), '.')), box);
     if (place) {

@@ -73,9 +73,9 @@ export function queue({ Hints, Next }, servers, own, isFirst) {
       },
     ], Hints, 'No queued copy matches.', (task) => `${task.Chunk} ${task.Node}`),
     el('div', { class: 'row end', hidden: isFirst && Next === null },
-      el('button', { class: 'quiet', type: 'button', 'data-do': 'queue-first', disabled: isFirst }, 'First rows'),
+      el('button', { class: 'button', type: 'button', 'data-do': 'queue-first', disabled: isFirst }, 'First rows'),
       el('button', {
-        class: 'quiet',
+        class: 'button',
         type: 'button',
         'data-do': 'queue-next',
         'data-after': Next,

@@ -22,8 +22,8 @@ export const repair = {
     const failing = el('input', { type: 'checkbox', change: () => attempt(() => turnQueue('')) });
     const { status, onEnd } = pollStatus(attempt);
     const box = { complete: el('h2'), healing: el('div'), queue: el('div'), sync: el('div'), scrub: el('div') };
-    const queueCard = card('Heal queue', el('label', { class: 'check' }, failing, 'Only copies with a failed attempt'),
-      box.queue);
+    const queueCard = card('Heal queue',
+      el('label', { class: 'option' }, failing, 'Only copies with a failed attempt'), box.queue);
     queueCard.hidden = true;
     let after = ''; // cursor into the heal queue
     let known = new Map(); // servers by their id
@@ -73,7 +73,8 @@ export const repair = {
       'queue-first': () => turnQueue(''),
     });
     const button = (action, text) =>
-      el('div', { class: 'row end' }, el('button', { class: 'quiet small', type: 'button', 'data-do': action }, text));
+      el('div', { class: 'row end' },
+        el('button', { class: 'button small', type: 'button', 'data-do': action }, text));
     view.append(
       intro('How this server finds and replaces missing and damaged copies.', status),
       card('', box.complete, el('p', { class: 'hint' },

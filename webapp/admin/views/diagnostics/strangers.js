@@ -39,7 +39,7 @@ export async function strangersCard({ attempt, notify, reload }) {
         spoken: true,
         cell: (row) =>
           el('button', {
-            class: 'small quiet',
+            class: 'button small',
             type: 'button',
             'aria-label': `Remove all that ${row.Client} stored`,
             click: () => remove(row, row.Client, `strangers/${row.Client.split('/')[0]}`),
@@ -49,7 +49,7 @@ export async function strangersCard({ attempt, notify, reload }) {
     found.Addresses > 1
       ? el('p', {},
         el('button', {
-          class: 'quiet',
+          class: 'button',
           type: 'button',
           click: () => remove(found, `${count(found.Addresses)} addresses`, 'strangers'),
         }, 'Remove all'))

@@ -25,7 +25,7 @@ export function ownState(here, node, drain, mostLeft) {
     el('div', { class: 'choices', role: 'group', 'aria-label': 'State of this server' },
       ...CHOICES.map(([value, title, meaning]) =>
         el('button', {
-          class: 'quiet',
+          class: 'button',
           type: 'button',
           title: meaning,
           'aria-pressed': String(value === name),
@@ -110,6 +110,6 @@ export function joinForm(onJoin) {
         urls.value = '';
       }
     },
-  }, el('label', {}, 'Addresses of servers in that network, one per line', urls),
-    el('div', { class: 'row end' }, el('button', { class: 'quiet', type: 'submit' }, 'Join')));
+  }, el('label', { class: 'labelled' }, 'Addresses of servers in that network, one per line', urls),
+    el('div', { class: 'row end' }, el('button', { class: 'button', type: 'submit' }, 'Join')));
 }

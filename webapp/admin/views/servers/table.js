@@ -34,7 +34,8 @@ export class ServerTable {
       role: 'search',
       hidden: true,
       submit: (event) => event.preventDefault(),
-    }, el('label', {}, 'Zone', this.#zone), el('label', {}, 'State', this.#state), this.#zones);
+    }, el('label', { class: 'labelled' }, 'Zone', this.#zone),
+      el('label', { class: 'labelled' }, 'State', this.#state), this.#zones);
   }
 
   get filter() {
@@ -116,7 +117,7 @@ export class ServerTable {
           has: (server) => isOffline(server) && server.Id !== own.Id,
           cell: (server) =>
             el('button', {
-              class: 'small quiet',
+              class: 'button small',
               type: 'button',
               'data-do': 'forget',
               'data-id': server.Id,
@@ -129,9 +130,9 @@ export class ServerTable {
       el('p', { class: 'hint' }, 'The directory is the database of folders, file names and accounts. One server, the '
         + 'primary, changes it. Each standby keeps a copy, and can take over.'),
       el('div', { class: 'row end', hidden: !isPaged },
-        el('button', { class: 'quiet', type: 'button', 'data-do': 'page-back', disabled: this.#pages.length === 1 },
+        el('button', { class: 'button', type: 'button', 'data-do': 'page-back', disabled: this.#pages.length === 1 },
           'Previous servers'),
-        el('button', { class: 'quiet', type: 'button', 'data-do': 'page-next', disabled: this.#next === null },
+        el('button', { class: 'button', type: 'button', 'data-do': 'page-next', disabled: this.#next === null },
           'Next servers')),
     ];
   }

@@ -11,7 +11,12 @@ export const server = {
   help: 'docs/reference/settings.html',
   async show(view) {
     const all = await api.get('settings');
-    const search = el('input', { type: 'search', placeholder: 'Search settings', 'aria-label': 'Search settings' });
+    const search = el('input', {
+      class: 'input',
+      type: 'search',
+      placeholder: 'Search settings',
+      'aria-label': 'Search settings',
+    });
     const changedOnly = option('Changed only', { type: 'checkbox' });
     const box = el('div');
     const draw = () => {

@@ -30,7 +30,7 @@ export const tokens = {
     const review = ({ Id, Name }) => attempt(() => openReview(`Review ${Name}`, { credential: Id }, { reload }));
     const action = (label, row, act) =>
       el('button', {
-        class: 'small quiet',
+        class: 'button small',
         type: 'button',
         'aria-label': `${label} ${row.Name}`,
         click: () => act(row),
@@ -59,7 +59,7 @@ export const tokens = {
     ], all, 'There are no tokens or links. Create a token, or run apidrive admin-link for a new sign-in link.'));
     view.replaceChildren(
       intro('Tokens let programs use the API. A sign-in link opens this page once.',
-        el('button', { type: 'button', click: () => create(reload) }, 'Create…')),
+        el('button', { class: 'button primary', type: 'button', click: () => create(reload) }, 'Create…')),
       list,
     );
   },

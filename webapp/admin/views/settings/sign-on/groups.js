@@ -9,7 +9,8 @@ export function groupsCard(provider, tools) {
     Group ?? el('span', { class: 'pill faint' }, IsDecided ? 'Ignored' : 'None yet');
   return el('section', { class: 'card' },
     el('div', { class: 'head' }, el('h2', {}, `Groups of ${provider.Name}`),
-      el('button', { type: 'button', class: 'small quiet', click: () => choose(provider, {}, tools) }, 'Add a group')),
+      el('button', { type: 'button', class: 'button small', click: () => choose(provider, {}, tools) },
+        'Add a group')),
     table(`Groups of ${provider.Name}`, [
       { title: 'At the provider', kind: 'words', cell: ({ Name }) => Name },
       { title: 'People', kind: 'number', cell: ({ People }) => People },
@@ -20,7 +21,7 @@ export function groupsCard(provider, tools) {
         kind: 'actions',
         cell: (row) =>
           el('button', {
-            class: 'small quiet',
+            class: 'button small',
             type: 'button',
             'aria-label': `Choose: ${row.Name}`,
             click: () => choose(provider, row, tools),

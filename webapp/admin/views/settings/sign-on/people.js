@@ -17,7 +17,7 @@ const personColumn = {
       [person.Name, person.Email !== person.Name && person.Email].filter(Boolean).join(' · ')),
 };
 const action = (label, person, click) =>
-  el('button', { class: 'small quiet', type: 'button', 'aria-label': `${label}: ${titleOf(person)}`, click }, label);
+  el('button', { class: 'button small', type: 'button', 'aria-label': `${label}: ${titleOf(person)}`, click }, label);
 
 /** False if no person waits. */
 export function waitingCard(provider, tools) {

@@ -84,6 +84,7 @@ class AdminPageIT {
         assertThat(browser.driver.getCurrentUrl()).doesNotContain("apidrive_");
         assertThat(browser.driver.manage().getCookieNamed("apidrive_session").isHttpOnly()).isTrue();
         assertThat(browser.driver.executeScript("return document.cookie")).isEqualTo("");
+        browser.clickOn("#me");
         browser.click("Sign out");
         browser.awaitView("sign-in");
         assertThat(browser.driver.manage().getCookieNamed("apidrive_session")).isNull();
@@ -95,7 +96,7 @@ class AdminPageIT {
 
     @Test
     void has_eight_views_whose_tabs_keep_the_focus() {
-        assertThat(links("#tabs a")).isEqualTo(VIEWS);
+        assertThat(links("#places a")).isEqualTo(VIEWS);
 
         browser.show("diagnostics");
         browser.find(".sections [href='#diagnostics/jobs']").sendKeys(Keys.ENTER);
@@ -226,8 +227,8 @@ class AdminPageIT {
     }
 
     private static void chooseBlock(String id) {
-        browser.find("button[aria-label='Actions for " + id + "']").sendKeys(Keys.ENTER);
-        browser.find("[aria-label='Block " + id + "']").sendKeys(Keys.ENTER);
+        browser.find("button[aria-label='Actions: " + id + "']").sendKeys(Keys.ENTER);
+        browser.find(".menu [aria-label=Block]").sendKeys(Keys.ENTER);
     }
 
     @Test
@@ -262,11 +263,14 @@ class AdminPageIT {
 
         browser.colours("dark");
         browser.await("the system's dark theme", () -> dark.equals(chartColours()));
-        browser.clickOn("[data-theme-toggle]");
+        browser.clickOn("#me");
+        browser.click("Appearance");
+        browser.clickOn("[value=light]");
         browser.await("the light theme", () -> light.equals(chartColours()));
-        browser.clickOn("[data-theme-toggle]");
+        browser.clickOn("[value=dark]");
         browser.await("the dark theme", () -> dark.equals(chartColours()));
-        browser.clickOn("[data-theme-toggle]");  // back to the system theme
+        browser.clickOn("[value=system]");
+        browser.click("Done");
     }
 
     /** The colours of text and grid lines, which all charts share. */

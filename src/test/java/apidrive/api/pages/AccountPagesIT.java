@@ -162,7 +162,7 @@ class AccountPagesIT extends OwnNodePageFixture {
         browser.click("Change password");
         browser.type("old", PASSWORD, Keys.TAB, PASSWORD + "!", Keys.ENTER);
         browser.awaitText("Your password is changed");
-        browser.click("Sign out");
+        browser.signOut();
         signIn("cleo");
         browser.awaitText("The name or the password is wrong");
         browser.assertFitsAndIsAccessible("account-sign-in");

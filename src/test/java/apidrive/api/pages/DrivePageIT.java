@@ -318,8 +318,7 @@ class DrivePageIT extends DrivePageFixture {
         browser.awaitText("text of 2026");
         URI bookmark = URI.create(browser.driver.getCurrentUrl());
         browser.driver.navigate().back();
-        browser.clickOn("[aria-label^='Your account: ']");
-        browser.click("Sign out");
+        browser.signOut();
         browser.awaitText("Password");
 
         browser.open(bookmark);

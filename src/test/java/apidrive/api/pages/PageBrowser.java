@@ -44,6 +44,11 @@ public final class PageBrowser extends Browser {
         });
     }
 
+    public void signOut() {
+        click("Your account");
+        click("Sign out");
+    }
+
     /** The link or secret that a dialog offers to copy. */
     public String copyFieldValue() {
         return awaitElement(By.cssSelector("dialog input[readonly]")).getDomProperty("value");

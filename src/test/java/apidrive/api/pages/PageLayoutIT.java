@@ -6,6 +6,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 import apidrive.api.pages.proxy.FaultProxy;
 import apidrive.testing.Reply;
@@ -86,16 +87,58 @@ class PageLayoutIT extends PageFixture {
     void the_choice_of_colours_is_remembered() {
         browser.colours("light");
         browser.open(node.uri("/"));
-        String toggle = "[data-theme-toggle]";
-        browser.clickOn(toggle);
-        browser.clickOn(toggle);
-        assertThat(browser.find(toggle).getText()).contains("Dark");
+        browser.click("Appearance");
+        browser.tick("Dark");
         browser.open(node.uri("/"));
         assertThat(browser.driver.executeScript("return getComputedStyle(document.body).backgroundColor"))
                 .isEqualTo("rgb(17, 23, 26)");
-        browser.clickOn(toggle);
+        browser.click("Appearance");
+        browser.tick("Same as the device");
         assertThat(browser.driver.executeScript("return getComputedStyle(document.body).backgroundColor"))
                 .isEqualTo("rgb(246, 245, 241)");
+    }
+
+    @Test
+    void the_language_that_is_chosen_in_the_footer_stays() {
+        browser.open(node.uri("/"));
+        browser.click("English");
+        browser.awaitText("No native speaker");
+        browser.tick("Deutsch");
+        browser.click("Save");
+        browser.awaitText("Dateien hochladen");
+
+        browser.open(node.uri("/account/"));
+        browser.click("Deutsch");
+        browser.tick("Wie im Browser");
+        browser.click("Speichern");
+        browser.awaitText("Appearance");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1366, 768", "360, 640"})
+    void a_long_dialog_keeps_its_title_and_buttons_in_sight(int width, int height) {
+        browser.size(width, height);
+        browser.open(node.uri("/"));
+
+        Object hidden = browser.driver.executeAsyncScript("""
+                import('./shared/forms.js').then(({ button, field, form, openDialog, submit }) => {
+                  const fields = Array.from({ length: 30 }, (_, index) => field(`Field ${index}`, {}));
+                  const buttons = [button('Abbrechen', () => {}), submit('Eine sehr lange Beschriftung '.repeat(3))];
+                  openDialog('Title').show(form(fields, buttons, () => {}));
+                  const hidden = (index) => {
+                    fields[index].scrollIntoView();
+                    return [...document.querySelectorAll('dialog :is(h2, button)')].filter((part) => {
+                      const { left, right, top, bottom } = part.getBoundingClientRect();
+                      return [[left + 8, top + 2], [right - 8, bottom - 2]]
+                        .some((corner) => document.elementFromPoint(...corner) !== part);
+                    }).map((part) => part.textContent);
+                  };
+                  arguments[0]([0, 15, 29].flatMap(hidden));
+                });
+                """);
+
+        assertThat(hidden).isEqualTo(List.of());
+        assertFitsAndIsAccessible();
     }
 
     @ParameterizedTest

@@ -46,7 +46,7 @@ class SignInPagesIT {
             Totp app = requireAndSetUpFactor();
             String recoveryCode = browser.find(".recovery-codes li").getText();
             browser.type("saved", Keys.SPACE, Keys.ENTER);
-            browser.click("Sign out");
+            browser.signOut();
             signInToAdminPage(app);
             resetForgottenPassword(recoveryCode);
             signInAndStay(app);
@@ -102,7 +102,7 @@ class SignInPagesIT {
         browser.awaitText("This code is wrong");
         browser.screenshot("admin-code");
         browser.find("#code").sendKeys(nextCode(app), Keys.ENTER);
-        browser.click("Sign out");
+        browser.signOut();
         browser.awaitElement(By.id("account"));
     }
 
@@ -116,7 +116,7 @@ class SignInPagesIT {
         browser.type("password", PASSWORD + "!");
         browser.type("code", recoveryCode, Keys.ENTER);
         browser.awaitText("Your password is changed");
-        browser.click("Sign out");
+        browser.signOut();
     }
 
     private void signInAndStay(Totp app) {

@@ -112,7 +112,7 @@ class UploadListIT extends PageFixture {
         String link = browser.link("removed.bin");
 
         browser.press("Delete");
-        browser.clickOn("#delete [value=forget]");
+        browser.click("Keep file, remove from list");
 
         browser.await("an empty list", () -> browser.driver.findElements(By.cssSelector(ROWS)).isEmpty());
         browser.open(node.uri("/"));
@@ -128,10 +128,10 @@ class UploadListIT extends PageFixture {
 
         browser.press("Delete");
         browser.screenshot("uploads-delete");
-        browser.clickOn("#delete [value='']");
+        browser.click("Cancel");
         assertThat(status("HEAD", link)).as("after Cancel").isEqualTo(200);
         browser.press("Delete");
-        browser.clickOn("#delete [value=delete]");
+        browser.click("Delete");
 
         browser.await("an empty list", () -> browser.driver.findElements(By.cssSelector(ROWS)).isEmpty());
         awaitDeletion(link);

@@ -364,7 +364,7 @@ class CloudAccountsIT {
             browser.await("the form", () -> text(browser).contains("Dropbox"));
             browser.find("[name=name]").sendKeys(name);
             browser.find("[name=password]").sendKeys(PASSWORD + "\n");
-            browser.await("the sign-in", () -> browser.find("#sign-out").isDisplayed());
+            browser.await("the sign-in", () -> browser.find("#me").isDisplayed());
             browser.clickOn("[href='#storage']");
             browser.await("the Storage page", () -> browser.find("[aria-label^='Add storage']").isDisplayed());
             browser.clickOn("[aria-label^='Add storage']");

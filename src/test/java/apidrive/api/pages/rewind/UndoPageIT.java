@@ -377,7 +377,7 @@ class UndoPageIT extends OwnNodePageFixture {
 
     private static void openAsOperator(String view) {
         openSignedOut("/admin/#" + linkToken(node));
-        browser.awaitText("Sign out");
+        browser.await("the sign-in", () -> browser.find("#me").isDisplayed());
         browser.clearLogsAndOpen(node.uri("/admin/#" + view));
     }
 }
