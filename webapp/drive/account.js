@@ -2,6 +2,7 @@
 
 import { allShares, isFolder, nameOf } from '../shared/shares.js';
 import { drive, send } from '../shared/http.js';
+import { t } from '../shared/language.js';
 import { parentOf } from './address.js';
 import { isEncrypted, loadKeys } from './crypto/keyring.js';
 import { loadMounts } from './mounts.js';
@@ -87,13 +88,16 @@ export const topFolders = () =>
 
 export function titleOf(item) {
   if (item.Path === '' && item.Space === account.name) {
-    return 'My files';
+    return t('My files');
   }
   if (item.Path === '' && item.Space === PUBLIC) {
-    return 'Public files';
+    return t('Public files');
   }
   return nameOf(item);
 }
+
+/** The title in quotation marks, for a sentence. */
+export const quoted = (item) => t('“{name}”', { name: titleOf(item) });
 
 /** The folders above an item that the account may open, from the top down. */
 export function foldersAbove(item) {
@@ -103,5 +107,5 @@ export function foldersAbove(item) {
 
 /** Describes where an item is, for example "My files › Photos". */
 export const locationOf = (item) =>
-  [...isReceived(item) ? ['Shared with me'] : [], ...foldersAbove(item).map(titleOf)]
+  [...isReceived(item) ? [t('Shared with me')] : [], ...foldersAbove(item).map(titleOf)]
     .join(' › ');

@@ -3,10 +3,11 @@
 import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
+import { t } from '../shared/language.js';
 import { toast } from '../shared/toast.js';
-import { foldersAbove, isSame, may, mayMove, mayPurge, mayRewind, mayShare } from './account.js';
+import { foldersAbove, isSame, may, mayMove, mayPurge, mayRewind, mayShare, quoted } from './account.js';
 import { openActivity } from './activity.js';
-import { hashInParent, parentOf } from './address.js';
+import { hashInParent, parentOf, trashHash } from './address.js';
 import { downloadUrl } from './api.js';
 import { addFavourites, copy, decline, deleteForever, move, removeFavourites, rename, restore, share, takeBack,
   trash } from './changes.js';
@@ -34,19 +35,25 @@ export function actionsFor(selected, view) {
   }
   if (view.isTrash) {
     return offered([[
-      { label: 'Restore', icon: 'restore', run: () => restore(items) },
-      mayPurge(items[0])
-      && { label: 'Delete forever', icon: 'delete', shortcut: 'Delete', run: () => deleteForever(items) },
+      { label: t('Restore'), icon: 'restore', run: () => restore(items) },
+      view.isWhole && items.length === 1 && items[0].Space !== view.space && {
+        label: t('Show only the trash of {name}', { name: quoted({ Space: items[0].Space, Path: '' }) }),
+        icon: 'people',
+        isMenuOnly: true,
+        run: () => location.assign(trashHash({ Space: items[0].Space })),
+      },
+      items.every(mayPurge)
+      && { label: t('Delete forever'), icon: 'delete', shortcut: 'Delete', run: () => deleteForever(items) },
     ]]);
   }
   const [first] = items;
   const isOne = selected.length === 1;
   /** @type {Action | false} */
   const rewind = isOne && isFolder(first) && mayRewind(first)
-    && { label: 'Rewind', icon: 'rewind', isMenuOnly: true, run: () => openRewind(first, first.at) };
+    && { label: t('Rewind'), icon: 'rewind', isMenuOnly: true, run: () => openRewind(first, first.at) };
   if (view.past) {
     return offered([[
-      !items.some(isFolder) && { label: 'Download', icon: 'download', run: () => saveEach(items) },
+      !items.some(isFolder) && { label: t('Download'), icon: 'download', run: () => saveEach(items) },
       rewind,
     ]]);
   }
@@ -55,52 +62,58 @@ export function actionsFor(selected, view) {
   const save = isEncrypted(first) ? !items.some(isFolder) && saveEach : download; // only the server makes zips
   return offered([[
     ...isOne ? programActions(first) : [],
-    isOneDownload && save && { label: 'Download', icon: 'download', run: () => save(items) },
-    isOne && mayShare(first) && { label: 'Share', icon: 'link', run: () => share(first) },
+    isOneDownload && save && { label: t('Download'), icon: 'download', run: () => save(items) },
+    isOne && mayShare(first) && { label: t('Share'), icon: 'link', run: () => share(first) },
     isOne && mayRestrict(first)
-    && { label: 'Restrict access', icon: 'lock', isMenuOnly: true, run: () => restrict(first) },
+    && { label: t('Restrict access'), icon: 'lock', isMenuOnly: true, run: () => restrict(first) },
     items.every(mayMark) && favouriteAction(items),
     isOne && !view.folder && foldersAbove(first).length > 0
-    && { label: 'Show in folder', icon: 'folder', isMenuOnly: true, run: () => location.assign(hashInParent(first)) },
+    && {
+      label: t('Show in folder'),
+      icon: 'folder',
+      isMenuOnly: true,
+      run: () => location.assign(hashInParent(first)),
+    },
   ], [
-    isOne && mayEdit(first) && { label: 'Edit', icon: 'edit', isMenuOnly: true, run: () => edit(first) },
+    isOne && mayEdit(first) && { label: t('Edit'), icon: 'edit', isMenuOnly: true, run: () => edit(first) },
     isOne && lockAction(first),
-    isOne && allow('change') && { label: 'Rename', icon: 'pen', shortcut: 'F2', run: () => rename(first) },
-    selected.every(mayMove) && { label: 'Move', icon: 'move', run: () => move(selected) },
-    allow('read') && { label: 'Copy', icon: 'copy', run: () => copy(items) },
+    isOne && allow('change') && { label: t('Rename'), icon: 'pen', shortcut: 'F2', run: () => rename(first) },
+    selected.every(mayMove) && { label: t('Move'), icon: 'move', run: () => move(selected) },
+    allow('read') && { label: t('Copy'), icon: 'copy', run: () => copy(items) },
     isOne
     && {
-      label: first.Kind === 'file' ? 'Details and versions' : 'Details',
+      label: first.Kind === 'file' ? t('Details and versions') : t('Details'),
       icon: 'info',
       isMenuOnly: true,
       run: () => openDetails(first),
     },
     isOne && may('see', first)
-    && { label: 'Activity', icon: 'clock', isMenuOnly: true, run: () => openActivity(first) },
+    && { label: t('Activity'), icon: 'clock', isMenuOnly: true, run: () => openActivity(first) },
     rewind,
   ], [
-    allow('delete') && { label: 'Delete', icon: 'delete', shortcut: 'Delete', run: () => trash(items) },
+    allow('delete') && { label: t('Delete'), icon: 'delete', shortcut: 'Delete', run: () => trash(items) },
   ]]);
 }
 
 function mountActions(items) {
   if (items.some(isDeclined)) {
     return offered([[
-      items.every(isDeclined) && { label: 'Add to my files', icon: 'restore', run: () => takeBack(items) },
+      items.every(isDeclined) && { label: t('Add to my files'), icon: 'restore', run: () => takeBack(items) },
     ]]);
   }
   const mayChange = items.every((item) => mayMove(item) && item.mount.State === 'shown');
   const isManaged = items.length === 1 && managesRestricted(items[0]);
   return offered([[
-    isManaged && { label: 'Change members', icon: 'people', isMenuOnly: true, run: () => showMembers(items[0]) },
+    isManaged && { label: t('Change members'), icon: 'people', isMenuOnly: true, run: () => showMembers(items[0]) },
     isManaged
-    && { label: 'Open to the whole group again', icon: 'eye', isMenuOnly: true, run: () => unrestrict(items[0]) },
+    && { label: t('Open to the whole group again'), icon: 'eye', isMenuOnly: true, run: () => unrestrict(items[0]) },
   ], [
-    mayChange && items.length === 1 && { label: 'Rename', icon: 'pen', shortcut: 'F2', run: () => rename(items[0]) },
-    mayChange && { label: 'Move', icon: 'move', run: () => move(items) },
+    mayChange && items.length === 1
+    && { label: t('Rename'), icon: 'pen', shortcut: 'F2', run: () => rename(items[0]) },
+    mayChange && { label: t('Move'), icon: 'move', run: () => move(items) },
   ], [
     items.every(({ mount }) => mount.Kind !== 'restricted')
-    && { label: 'Remove from my files', icon: 'remove', shortcut: 'Delete', run: () => decline(items) },
+    && { label: t('Remove from my files'), icon: 'remove', shortcut: 'Delete', run: () => decline(items) },
   ]]);
 }
 
@@ -112,8 +125,8 @@ const favouriteAction = (items) => ({
   icon: 'star',
   isMenuOnly: true,
   ...items.every(isFavourite)
-    ? { label: 'Remove from favourites', run: () => removeFavourites(items) }
-    : { label: 'Add to favourites', run: () => addFavourites(items) },
+    ? { label: t('Remove from favourites'), run: () => removeFavourites(items) }
+    : { label: t('Add to favourites'), run: () => addFavourites(items) },
 });
 
 async function saveEach(files) {
@@ -126,6 +139,6 @@ async function download(items) {
   try {
     el('a', { href: await downloadUrl(items), download: true }).click();
   } catch (failure) {
-    toast(`The download could not be started. ${sentence(failure.message)}`, { stays: true });
+    toast(`${t('The download could not be started.')} ${sentence(failure.message)}`, { stays: true });
   }
 }

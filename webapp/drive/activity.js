@@ -1,13 +1,15 @@
 // The dialog that says who did what with a file or in a folder, and when.
 
-import { displayName, sharedWith } from '../shared/display-names.js';
+import { displayName, recipientIn } from '../shared/display-names.js';
 import { isFolder, nameOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
-import { exactTime, plural, sentence } from '../shared/format.js';
+import { exactTime, sentence } from '../shared/format.js';
 import { button, openDialog } from '../shared/forms.js';
+import { faceTile, iconTile } from '../shared/icons.js';
+import { t } from '../shared/language.js';
 import { actorName } from '../shared/rewind/actor.js';
 import { sourceOf, undoSinceButton } from '../shared/rewind/offers.js';
-import { account, titleOf } from './account.js';
+import { account, quoted } from './account.js';
 import { parentOf } from './address.js';
 import { activity } from './api.js';
 import { plainPath } from './encrypted.js';
@@ -18,38 +20,47 @@ const MOST_REQUESTS = 10; // for one click; an answer may have no row, and only 
 const OTHER_SPACE = 'another space'; // the detail of a move from or to one
 const LIFECYCLE = 'lifecycle rule'; // the actor that deletes what has expired; its detail is "rule ID"
 
-const quoted = (item) => `“${titleOf(item)}”`;
-
-/** What the actor did. `it` names the file or folder. */
+/** What was done. `name` is that of the file or folder, in quotation marks. */
 const DEEDS = new Map(Object.entries({
-  write: (it) => `saved ${it}`,
-  create: (it) => `created ${it}`,
+  write: (name) => t('Saved {name}', { name }),
+  create: (
+    name,
+    { to },
+  ) => (to && isFolder(to) ? t('Created the folder {name}', { name }) : t('Created {name}', { name })),
   move: moved,
-  copy: (it, { from, to }) => {
+  copy: (name, { from, to }) => {
     if (from?.Path === to.Path) {
-      return `restored an earlier version of ${it}`;
+      return t('Restored an earlier version of {name}', { name });
     }
-    return from ? `created ${it} as a copy of ${quoted(from)}` : `added ${it}`;
+    return from
+      ? t('Created {name} as a copy of {original}', { name, original: quoted(from) })
+      : t('Added {name}', { name });
   },
-  trash: (it, { Detail }) => `moved ${it} to ${Detail === OTHER_SPACE ? 'another space' : 'the trash'}`,
-  restore: (it) => `restored ${it} from the trash`,
-  delete: (it, { Actor }) => (Actor === LIFECYCLE ? `deleted ${it}` : `deleted ${it} for good`),
-  purge: (it) => `deleted ${it} from the trash`,
-  prune: (it) => `deleted an earlier version of ${it}`,
+  trash: (
+    name,
+    { Detail },
+  ) => (Detail === OTHER_SPACE ? t('Moved {name} away', { name }) : t('Moved {name} to the trash', { name })),
+  restore: (name) => t('Restored {name} from the trash', { name }),
+  delete: (
+    name,
+    { Actor },
+  ) => (Actor === LIFECYCLE ? t('Deleted {name}', { name }) : t('Deleted {name} for good', { name })),
+  purge: (name) => t('Deleted {name} from the trash', { name }),
+  prune: (name) => t('Deleted an earlier version of {name}', { name }),
   rewind: rewound,
-  share: (it, { Detail }) => `shared ${it} ${sharedWith(Detail)}`,
-  unshare: (it, { Detail }) => `stopped sharing ${it} ${sharedWith(Detail)}`,
-  read: (it) => `opened ${it} as an administrator`,
-  touch: (it) => `changed the date or permissions of ${it}`,
-  annotate: (it) => `changed the properties of ${it}`,
-  tag: (it) => `changed the tags of ${it}`,
-  configure: (it) => `changed the settings of ${it}`,
+  share: shared,
+  unshare: unshared,
+  read: (name) => t('Opened {name} as an administrator', { name }),
+  touch: (name) => t('Changed the date or permissions of {name}', { name }),
+  annotate: (name) => t('Changed the properties of {name}', { name }),
+  tag: (name) => t('Changed the tags of {name}', { name }),
+  configure: (name) => t('Changed the settings of {name}', { name }),
 }));
 
 export function openActivity(item) {
-  const dialog = openDialog(`Activity of ${quoted(item)}`);
-  const list = el('ul', { class: 'activity', tabindex: 0, 'aria-label': 'Changes, the newest first' });
-  const end = el('div', { role: 'status' }, el('p', { class: 'soft' }, 'Loading…'));
+  const dialog = openDialog(t('Activity of {name}', { name: quoted(item) }));
+  const list = el('ul', { class: 'activity', tabindex: 0, 'aria-label': t('Changes, the newest first') });
+  const end = el('div', { role: 'status' }, el('p', { class: 'soft' }, t('Loading…')));
 
   const undo = (request) => {
     dialog.close();
@@ -63,19 +74,19 @@ export function openActivity(item) {
       list.hidden = list.childElementCount === 0;
       end.replaceChildren(
         next
-          ? button('Show older', () => loadOlder(next))
+          ? button(t('Show older'), () => loadOlder(next))
           : el('p', { class: 'soft' },
-            list.hidden ? 'There is no activity to show.' : 'There is nothing older to show.'),
+            list.hidden ? t('There is no activity to show.') : t('There is nothing older to show.')),
       );
     } catch (failure) {
       end.replaceChildren(el('p', { class: 'error' }, sentence(failure.message)),
-        button('Try again', () => loadOlder(after)));
+        button(t('Try again'), () => loadOlder(after)));
     }
   }
 
   function loadOlder(after) {
     list.focus({ preventScroll: true });
-    end.replaceChildren(el('p', { class: 'soft' }, 'Loading…'));
+    end.replaceChildren(el('p', { class: 'soft' }, t('Loading…')));
     load(after);
   }
 
@@ -105,50 +116,76 @@ async function findChanges(item, after) {
 
 function line(change, item, undo) {
   const subject = change.to ?? change.from;
-  const it = isFolder(subject) && subject.Path !== '' ? `the folder ${quoted(subject)}` : quoted(subject);
-  const deed = DEEDS.get(change.Action)?.(it, change) ?? `changed ${it}`;
+  const name = quoted(subject);
+  const deed = DEEDS.get(change.Action)?.(name, change) ?? t('Changed {name}', { name });
   const folder = parentOf(subject);
   const isBelow = isFolder(item) && folder.Path.length > item.Path.length;
   const about = [
     exactTime(change.At),
-    isBelow && `in ${quoted(folder)}`,
-    isFolder(subject) && change.Files > 0 && plural(change.Files, 'file'),
-    sourceOf(change) && `with ${sourceOf(change)}`,
+    isBelow && t('in {folder}', { folder: quoted(folder) }),
+    isFolder(subject) && change.Files > 0
+    && t('{count, plural, one {# file} other {# files}}', { count: change.Files }),
+    change.Undone && t('Undone: {actor}', { actor: actorName(change.Undone) }),
+    sourceOf(change),
   ];
-  return el('li', {},
-    el('div', {}, el('strong', {}, actorOf(change)), ` ${deed}`, el('small', {}, about.filter(Boolean).join(' · '))),
-    undoSinceButton(change, `${actorOf(change)} ${deed}`, undo));
+  const [tile, actor] = actorOf(change);
+  return el('li', {}, tile,
+    el('div', {}, el('strong', {}, actor), el('p', {}, deed), el('small', {}, about.filter(Boolean).join(' · '))),
+    undoSinceButton(change, `${actor} · ${deed}`, undo));
 }
 
+/** Returns the picture and the name. The detail of a link is the name that its user gave. */
 function actorOf({ Actor, Detail }) {
   if (Actor === LIFECYCLE) {
-    return Detail ? `The lifecycle rule “${Detail.replace('rule ', '')}”` : 'A lifecycle rule';
-  }
-  if (Actor === account.name) {
-    return 'You';
+    return [
+      iconTile('clock'),
+      Detail ? t('The lifecycle rule “{name}”', { name: Detail.replace('rule ', '') }) : t('A lifecycle rule'),
+    ];
   }
   if (Actor === null || Actor === 'everybody') {
-    return 'Someone';
+    return [iconTile('people'), t('Someone')];
   }
   if (Actor.startsWith('link ')) {
-    return Detail ? `“${Detail}”, with a link,` : 'Someone with a link'; // the detail is the name that was given
+    return [iconTile('link'), Detail ? t('“{name}”, with a link', { name: Detail }) : t('Someone with a link')];
   }
-  return displayName(Actor);
+  return [faceTile(displayName(Actor)), Actor === account.name ? t('You') : displayName(Actor)];
 }
 
-function rewound(it, { Detail, IsUndo, Undone }) {
-  const time = (word) => (Date.parse(Detail) ? ` ${word} ${exactTime(Detail)}` : '');
-  const changes = Undone ? `the changes of ${actorName(Undone)}` : 'some changes';
-  return IsUndo ? `undid ${changes} in ${it}${time('since')}` : `rewound ${it}${time('to')}`;
+/** The detail has the kind of the share, and then its recipient. */
+function shared(name, { Detail }) {
+  return {
+    link: t('Shared {name} by a link', { name }),
+    everybody: t('Shared {name} with everyone', { name }),
+    bucket: t('Shared {name} as an S3 bucket', { name }),
+  }[Detail.split(' ')[0]] ?? t('Shared {name} with {person}', { name, person: displayName(recipientIn(Detail)) });
 }
 
-function moved(it, { from, to }) {
+function unshared(name, { Detail }) {
+  return {
+    link: t('Stopped sharing {name} by a link', { name }),
+    everybody: t('Stopped sharing {name} with everyone', { name }),
+    bucket: t('Stopped sharing {name} as an S3 bucket', { name }),
+  }[Detail.split(' ')[0]]
+    ?? t('Stopped sharing {name} with {person}', { name, person: displayName(recipientIn(Detail)) });
+}
+
+function rewound(name, { Detail, IsUndo }) {
+  if (!Date.parse(Detail)) {
+    return IsUndo ? t('Undid changes in {name}', { name }) : t('Rewound {name}', { name });
+  }
+  const values = { name, time: exactTime(Detail) };
+  return IsUndo ? t('Undid changes in {name} since {time}', values) : t('Rewound {name} to {time}', values);
+}
+
+function moved(name, { from, to }) {
   if (!from || !to) {
-    return to ? `added ${it}` : `moved ${it} away`;
+    return to ? t('Added {name}', { name }) : t('Moved {name} away', { name });
   }
+  const values = { name: quoted(from), newName: quoted(to), from: quoted(parentOf(from)), to: quoted(parentOf(to)) };
   if (parentOf(from).Path === parentOf(to).Path) {
-    return `renamed ${quoted(from)} to ${quoted(to)}`;
+    return t('Renamed {name} to {newName}', values);
   }
-  return `moved ${quoted(from)} from ${quoted(parentOf(from))} to ${quoted(parentOf(to))}`
-    + (nameOf(from) === nameOf(to) ? '' : ` as ${quoted(to)}`);
+  return nameOf(from) === nameOf(to)
+    ? t('Moved {name} from {from} to {to}', values)
+    : t('Moved {name} from {from} to {to} as {newName}', values);
 }

@@ -5,6 +5,7 @@ import { learnNames } from '../shared/display-names.js';
 import { isFolder, nameOf, urlOf } from '../shared/shares.js';
 import { withoutFinderFiles } from '../shared/finder.js';
 import { drive, encodePath, send } from '../shared/http.js';
+import { t } from '../shared/language.js';
 import { isFragile } from '../shared/names.js';
 import { withPlainPaths } from '../shared/rewind/effects.js';
 import { keyInParent, parentOf } from './address.js';
@@ -117,7 +118,7 @@ export async function itemsOfSpaces(entries) {
   items.forEach(rememberId);
   return {
     items: withoutFinderFiles(items),
-    about: readable.length < entries.length && 'Encrypted files appear here once you have unlocked their space.',
+    about: readable.length < entries.length && t('Encrypted files appear here once you have unlocked them.'),
   };
 }
 
@@ -130,6 +131,11 @@ export async function listTrash(Space) {
   const entries = (await decryptEntries({ Space }, Entries, 'Path')).map((entry) => ({ ...entry, Space }));
   return { entries, unreadable: Entries.length - entries.length };
 }
+
+/** @param {number} count of the names that cannot be decrypted */
+export const aboutUnreadable = (count) =>
+  count > 0
+  && t('{count, plural, one {# name} other {# names}} could not be decrypted. The list is incomplete.', { count });
 
 /** @param {Place} file */
 export const info = (file) => request('GET', file, { info: true });

@@ -3,14 +3,15 @@
 import { openShareDialog } from './share-dialog.js';
 import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
-import { count, plural, sentence } from '../shared/format.js';
+import { list, sentence } from '../shared/format.js';
 import { button, confirmAction, form, openDialog, submit } from '../shared/forms.js';
 import { helpFor } from '../shared/help.js';
 import { ObjectLocked } from '../shared/http.js';
+import { t } from '../shared/language.js';
 import { numbered } from '../shared/names.js';
 import { poll } from '../shared/poll.js';
 import { toast } from '../shared/toast.js';
-import { account, isReceived, isSame, titleOf } from './account.js';
+import { account, isReceived, isSame, quoted } from './account.js';
 import { keyInParent, parentOf } from './address.js';
 import * as api from './api.js';
 import { setFavourite } from './favourites.js';
@@ -18,20 +19,79 @@ import { declineMount, placeMount } from './mounts.js';
 import { moveWarning, publicWarning } from './move-warning.js';
 import { askName, askNewFolder } from './name-dialog.js';
 import { pickFolder } from './picker.js';
-import { membersOf } from './trash-groups.js';
+import { countOf, itemOf, membersOf, withMembers } from './trash-groups.js';
 
 const MOST_COPIES = 100; // numbered names that a copy or a restore tries
 const PROGRESS_INTERVAL = 700; // ms
 const REASONS = {
-  401: 'You are signed out. Reload the page to sign in.',
-  403: 'You are not allowed to do this.',
-  404: 'It is no longer there.',
-  409: 'The folder already has something with this name. Rename that first.',
+  401: t('You are signed out. Reload the page to sign in.'),
+  403: t('You are not allowed to do this.'),
+  404: t('It is no longer there.'),
+  409: t('The folder already has something with this name. Rename that first.'),
 };
 
-const describe = (rows, items = membersOf(rows)) => (items.length === 1
-  ? `“${titleOf(items[0])}”`
-  : plural(items.length, 'item'));
+/** What to say of the items that were changed, and of those that were not. */
+const OUTCOMES = {
+  moved: (folder) => ({
+    done: (items) => t('{items} moved to {folder}.', { items, folder }),
+    failed: (items) => t('{items} could not be moved to {folder}.', { items, folder }),
+  }),
+  copied: (folder) => ({
+    done: (items) => t('{items} copied to {folder}.', { items, folder }),
+    failed: (items) => t('{items} could not be copied to {folder}.', { items, folder }),
+  }),
+  movedBack: {
+    done: (items) => t('{items} moved back.', { items }),
+    failed: (items) => t('{items} could not be moved back.', { items }),
+  },
+  declined: {
+    done: (items) => t('{items} removed from your files.', { items }),
+    failed: (items) => t('{items} could not be removed from your files.', { items }),
+  },
+  takenBack: {
+    done: (items) => t('{items} added to your files.', { items }),
+    failed: (items) => t('{items} could not be added to your files.', { items }),
+  },
+  marked: {
+    done: (items) => t('{items} added to favourites.', { items }),
+    failed: (items) => t('{items} could not be added to favourites.', { items }),
+  },
+  unmarked: {
+    done: (items) => t('{items} removed from favourites.', { items }),
+    failed: (items) => t('{items} could not be removed from favourites.', { items }),
+  },
+  trashed: {
+    done: (items) => t('{items} moved to the trash.', { items }),
+    failed: (items) => t('{items} could not be moved to the trash.', { items }),
+  },
+  trashedForOwner: {
+    done: (items) => t('{items} moved to the owner’s trash.', { items }),
+    failed: (items) => t('{items} could not be moved to the owner’s trash.', { items }),
+  },
+  restored: {
+    done: (items) => t('{items} restored.', { items }),
+    failed: (items) => t('{items} could not be restored.', { items }),
+  },
+  restoredAsOther: {
+    done: (items) => t('{items} restored under another name.', { items }),
+    failed: (items) => t('{items} could not be restored under another name.', { items }),
+  },
+  versionRestored: {
+    done: (items) => t('{items} restored to the earlier version.', { items }),
+    failed: (items) => t('{items} could not be restored to the earlier version.', { items }),
+  },
+  purged: {
+    done: (items) => t('{items} deleted forever.', { items }),
+    failed: (items) => t('{items} could not be deleted forever.', { items }),
+  },
+};
+
+/** The name of a single item, or else the number of items. */
+const describe = (
+  rows,
+) => (countOf(rows) === 1
+  ? quoted(rows[0].members?.[0] ?? rows[0])
+  : t('{count, plural, one {# item} other {# items}}', { count: countOf(rows) }));
 const numberedName = (item, number) => (isFolder(item) ? `${item.Name} (${number})` : numbered(item.Name, number));
 const into = (folder, item, name = item.Name) => api.childOf(folder, name, isFolder(item));
 
@@ -51,7 +111,7 @@ export async function share({ Space, Path }) {
 export async function rename(item) {
   const notes = moveWarning([item], parentOf(item));
   announceChange(
-    await askName({ title: `Rename ${describe([item])}`, label: 'Rename', name: item.Name, notes },
+    await askName({ title: t('Rename {name}', { name: quoted(item) }), label: t('Rename'), name: item.Name, notes },
       (name) => api.move(item, into(parentOf(item), item, name))),
   );
 }
@@ -59,8 +119,8 @@ export async function rename(item) {
 export async function move(items) {
   const warningFor = (target) => moveWarning(items, target);
   const folder = await pickFolder({
-    title: `Move ${describe(items)}`,
-    label: 'Move here',
+    title: t('Move {items}', { items: describe(items) }),
+    label: t('Move here'),
     items,
     warningFor,
     isAllowed: (target) => !items.some((item) => isSame(parentOf(item), target)),
@@ -77,39 +137,45 @@ export function moveDropped(items, folder) {
     moveInto(items, folder);
     return;
   }
-  const dialog = openDialog(`Move ${describe(items)} to ${describe([folder])}?`);
-  dialog.show(form([publicWarning(folder), ...warnings], [button('Cancel', dialog.close), submit('Move')], () => {
-    dialog.close();
-    moveInto(items, folder);
-  }));
+  const dialog = openDialog(t('Move {items} to {folder}?', { items: describe(items), folder: quoted(folder) }));
+  dialog.show(
+    form([publicWarning(folder), ...warnings], [button(t('Cancel'), dialog.close), submit(t('Move'))], () => {
+      dialog.close();
+      moveInto(items, folder);
+    }),
+  );
 }
 
 function moveInto(items, folder) {
-  const moveBack = (moved) => changeEach(moved, (item) => api.move(into(folder, item), item), 'moved back');
-  return changeEach(items, (item) => api.move(item, into(folder, item)), `moved to ${describe([folder])}`,
+  const moveBack = (moved) => changeEach(moved, (item) => api.move(into(folder, item), item), OUTCOMES.movedBack);
+  return changeEach(items, (item) => api.move(item, into(folder, item)), OUTCOMES.moved(quoted(folder)),
     items.every((item) => item.Space === folder.Space) && moveBack);
 }
 
 /** The files of the group or share stay as they are. The name of one whose access has ended becomes free. */
 export function decline(items) {
   const isReversible = items.every(({ mount }) => mount.State === 'shown');
-  return changeEach(items, declineMount, 'removed from your files', isReversible && takeBack);
+  return changeEach(items, declineMount, OUTCOMES.declined, isReversible && takeBack);
 }
 
-export const takeBack = (items) => changeEach(items, (item) => placeMount(item), 'added to your files', decline);
+export const takeBack = (items) => changeEach(items, (item) => placeMount(item), OUTCOMES.takenBack, decline);
 
-export const addFavourites = (items) => changeEach(items, (item) => setFavourite(item, true), 'added to favourites');
+export const addFavourites = (items) => changeEach(items, (item) => setFavourite(item, true), OUTCOMES.marked);
 
 export const removeFavourites = (items) =>
-  changeEach(items, (item) => setFavourite(item, false), 'removed from favourites', addFavourites);
+  changeEach(items, (item) => setFavourite(item, false), OUTCOMES.unmarked, addFavourites);
 
 export async function copy(items) {
-  const folder = await pickFolder({ title: `Copy ${describe(items)}`, label: 'Copy here', items });
+  const folder = await pickFolder({
+    title: t('Copy {items}', { items: describe(items) }),
+    label: t('Copy here'),
+    items,
+  });
   if (folder) {
     const copyItem = (item, report) =>
       toFreeName((from, to) => copyWithProgress(from, to, report), item, folder,
         isSame(parentOf(item), folder) ? 2 : 1);
-    await changeEach(items, copyItem, `copied to ${describe([folder])}`);
+    await changeEach(items, copyItem, OUTCOMES.copied(quoted(folder)));
   }
 }
 
@@ -118,7 +184,11 @@ function copyWithProgress(item, to, report) {
   const countFiles = async () => {
     const done = Math.min((await api.info(to)).Files, item.Files);
     report({
-      text: `Copying ${describe([item])}… ${count(done)} of ${plural(item.Files, 'file')}`,
+      text: t('Copying {name}… {done} of {count, plural, one {# file} other {# files}}', {
+        name: quoted(item),
+        done,
+        count: item.Files,
+      }),
       done,
       total: item.Files,
     });
@@ -129,23 +199,25 @@ function copyWithProgress(item, to, report) {
 
 export function trash(items) {
   if (items.some(isReceived)) {
-    confirmChange(`Delete ${describe(items)}?`, 'Only the owner can restore what you delete here.', 'Delete',
-      () => changeEach(items, api.trash, 'moved to the owner’s trash'));
+    confirmChange(t('Delete {items}?', { items: describe(items) }),
+      t('Only the owner can restore what you delete here.'), t('Delete'),
+      () => changeEach(items, api.trash, OUTCOMES.trashedForOwner));
   } else {
-    changeEach(items, api.trash, 'moved to the trash', undoTrash);
+    changeEach(items, api.trash, OUTCOMES.trashed, undoTrash);
   }
 }
 
 /** Restores folders before the files that were in them, which would otherwise create these folders anew. */
 export async function restore(rows) {
   const taken = [];
-  const restoreRow = async (row) => {
+  const restoreRow = async (listed) => {
+    const [row] = await withMembers([listed]);
     const left = await (row.members ? restoreGroup(row) : restoreItem(row));
     left.forEach((item) => taken.push(item));
     const numbers = new Set(left.map((item) => item.Number));
     return membersOf([row]).filter((item) => !numbers.has(item.Number));
   };
-  await changeEach(outerFirst(rows), restoreRow, 'restored');
+  await changeEach(outerFirst(rows), restoreRow, OUTCOMES.restored);
   if (taken.length > 0) {
     offerOtherNames(taken);
   }
@@ -163,30 +235,58 @@ const restoreItem = (item) =>
     .then(() => [], (failure) => (failure.status === 409 ? [item] : Promise.reject(failure)));
 
 function offerOtherNames(items) {
-  const dialog = openDialog(items.length === 1 ? 'The name is taken' : 'Some names are taken');
-  const text = `${describe(items)} cannot come back as before, because other files are in the way. You can keep both, `
-    + `with a name such as “${numberedName(items[0], 2)}”.`;
-  dialog.show(form([el('p', {}, text)], [button('Leave in the trash', dialog.close), submit('Keep both')], () => {
-    dialog.close();
-    changeEach(items, (item) => toFreeName(api.restore, item, parentOf(item), 2), 'restored under another name');
-  }));
+  const dialog = openDialog(items.length === 1 ? t('The name is taken') : t('Some names are taken'));
+  const text = t('{items} cannot come back as before, because other files are in the way. You can keep both, '
+    + 'with a name such as “{name}”.', { items: describe(items), name: numberedName(items[0], 2) });
+  dialog.show(
+    form([el('p', {}, text)], [button(t('Leave in the trash'), dialog.close), submit(t('Keep both'))], () => {
+      dialog.close();
+      changeEach(items, (item) => toFreeName(api.restore, item, parentOf(item), 2), OUTCOMES.restoredAsOther);
+    }),
+  );
 }
 
 export const restoreVersion = (file, version) =>
-  changeEach([file], () => api.restoreVersion(file, version), 'restored to the earlier version');
+  changeEach([file], () => api.restoreVersion(file, version), OUTCOMES.versionRestored);
 
 export const deleteVersion = (file, version) =>
-  confirmAction('Delete this version forever?',
-    `${describe([file])} and its other versions stay. You cannot undo this.`, 'Delete version',
+  confirmAction(t('Delete this version forever?'),
+    t('{name} and its other versions stay. You cannot undo this.', { name: quoted(file) }), t('Delete version'),
     () => api.deleteVersion(file, version).then(() => announceChange()));
 
-export function deleteForever(items) {
-  const [{ Space }] = items;
-  const warning = Space === account.name
-    ? ''
-    : `This is the trash of ${describe([{ Space, Path: '' }])}, which other people use too. `;
-  confirmChange(`Delete ${describe(items)} forever?`, `${warning}You cannot undo this.`, 'Delete forever',
-    () => changeEach(membersOf(items), api.deleteForever, 'deleted forever'));
+export function deleteForever(rows) {
+  const shared = [...new Set(rows.map(({ Space }) => Space))].filter((Space) => Space !== account.name);
+  const warning = shared.length > 0
+    && t('This deletes files of {owners}, which other people use too.', {
+      owners: list(shared.map((Space) => quoted({ Space, Path: '' }))),
+    });
+  confirmPurge(t('Delete {items} forever?', { items: describe(rows) }), warning, () => withMembers(rows));
+}
+
+/** Empties the trash of one space, and never that of another. */
+export async function emptyTrash(Space) {
+  const entries = await api.listTrash(Space).then((all) => all.entries.map(itemOf), showFailure);
+  if (entries) {
+    const values = { count: entries.length, owner: quoted({ Space, Path: '' }) };
+    const text = Space === account.name
+      ? t(
+        'This deletes {count, plural, one {# item} other {# items}} from {owner} forever. Deleted files of groups and of other people stay in the trash.',
+        values,
+      )
+      : t(
+        'This deletes {count, plural, one {# item} other {# items}} from {owner} forever, also what other people have deleted there.',
+        values,
+      );
+    confirmPurge(t('Empty the trash of {owner}?', values), text, async () => entries);
+  }
+}
+
+const confirmPurge = (title, text, loadRows) =>
+  confirmChange(title, [text, t('You cannot undo this.')].filter(Boolean).join(' '), t('Delete forever'),
+    () => loadRows().then((rows) => changeEach(membersOf(rows), api.deleteForever, OUTCOMES.purged), showFailure));
+
+function showFailure(failure) {
+  toast(sentence(failure.message), { stays: true });
 }
 
 /** Closes the confirmation dialog at once, so that it does not cover the progress of the change. */
@@ -205,10 +305,10 @@ function undoTrash(items) {
     const [latest] = trashOfSpace.get(item.Space).filter((entry) => isSame(entry, item))
       .sort((one, other) => Date.parse(other.DeletedAt) - Date.parse(one.DeletedAt));
     if (!latest) {
-      throw new Error('It is no longer in the trash.');
+      throw new Error(t('It is no longer in the trash.'));
     }
     await api.restore(latest);
-  }, 'restored');
+  }, OUTCOMES.restored);
 }
 
 /** Calls `put` with the item and "plan.pdf", "plan (2).pdf" and so on. */
@@ -231,7 +331,7 @@ async function toFreeName(put, item, folder, number) {
 async function changeEach(items, change, outcome, undo = null) {
   const changed = [];
   const failed = [];
-  const total = membersOf(items).length;
+  const total = countOf(items);
   let reason;
   let help;
   let current;
@@ -239,8 +339,8 @@ async function changeEach(items, change, outcome, undo = null) {
   for (const item of items) {
     const step = {
       progress: total === 1
-        ? { text: `Working on ${describe([item])}…` }
-        : { text: `Working… ${count(changed.length)} of ${count(total)} done`, done: changed.length, total },
+        ? { text: t('Working on {name}…', { name: describe([item]) }) }
+        : { text: t('Working… {done} of {total} done', { done: changed.length, total }), done: changed.length, total },
     };
     current = step;
     try {
@@ -257,10 +357,10 @@ async function changeEach(items, change, outcome, undo = null) {
   clearInterval(progress);
   toast(
     [
-      changed.length > 0 && `${describe(changed)} ${outcome}.`,
-      failed.length > 0 && `${describe(failed)} could not be ${outcome}. ${reason}`,
+      changed.length > 0 && outcome.done(describe(changed)),
+      failed.length > 0 && `${outcome.failed(describe(failed))} ${reason}`,
     ].filter(Boolean).join(' ')
-      || `Nothing was ${outcome}.`,
+      || t('Nothing has changed.'),
     { undo: undo && changed.length > 0 ? () => undo(changed) : null, extra: help, stays: failed.length > 0 },
   );
   announceChange();
@@ -268,4 +368,4 @@ async function changeEach(items, change, outcome, undo = null) {
 
 /** Without a total, there is no bar. */
 const showProgress = ({ text, done, total }) =>
-  toast([text, total && el('progress', { max: total, value: done, 'aria-label': 'Progress' })]);
+  toast([text, total && el('progress', { max: total, value: done, 'aria-label': t('Progress') })]);

@@ -1,7 +1,7 @@
 // Moves items by dragging. Every link to a folder is a target: in the list, the breadcrumbs and the sidebar.
 
 import { el } from '../shared/dom.js';
-import { plural } from '../shared/format.js';
+import { t } from '../shared/language.js';
 import { contains, isSame, mayMove, takesFiles } from './account.js';
 import { folderOfHash, parentOf } from './address.js';
 import { canTransfer } from './api.js';
@@ -17,7 +17,8 @@ export function startDrag(event, items) {
     event.preventDefault();
     return;
   }
-  const label = el('div', { class: 'drag-label' }, items.length === 1 ? items[0].Name : plural(items.length, 'item'));
+  const label = el('div', { class: 'drag-label' },
+    items.length === 1 ? items[0].Name : t('{count, plural, one {# item} other {# items}}', { count: items.length }));
   dragged = items;
   document.body.append(label);
   event.dataTransfer.effectAllowed = 'move';

@@ -1,6 +1,7 @@
 // The files and folders that the account has marked with a star. The sync apps show the same ones.
 
 import { drive, send } from '../shared/http.js';
+import { t } from '../shared/language.js';
 import { account, locationOf } from './account.js';
 import { itemsOfSpaces } from './api.js';
 
@@ -20,9 +21,9 @@ export async function favourites(accountLoaded) {
   }
   await accountLoaded;
   return {
-    title: 'Favourites',
-    column: { title: 'Location', text: locationOf },
+    title: t('Favourites'),
+    column: { title: t('Location'), text: locationOf },
     ...await itemsOfSpaces(entries),
-    empty: ['star', 'You have no favourites yet', 'Choose “Add to favourites” in the menu of a file or folder.'],
+    empty: ['star', t('You have no favourites yet'), t('Choose “Add to favourites” in the menu of a file or folder.')],
   };
 }

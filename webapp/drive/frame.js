@@ -9,18 +9,18 @@ import { placeLink } from '../shared/frame.js';
 import { icon } from '../shared/icons.js';
 import { t } from '../shared/language.js';
 import { empty } from '../shared/parts.js';
-import { account, foldersAbove, isManager, isOwn, isReceived, isViewer, may, mayPurge, mayRewind, mayShare, titleOf,
+import { account, foldersAbove, isManager, isOwn, isReceived, may, mayRewind, mayShare, titleOf,
   topFolders } from './account.js';
 import { openActivity } from './activity.js';
-import { folderHash, trashHash } from './address.js';
+import { folderHash } from './address.js';
 import { nearestFolder } from './api.js';
-import { createFolder, deleteForever, restore, share } from './changes.js';
-import { isEncrypted } from './crypto/keyring.js';
+import { createFolder, emptyTrash, restore, share } from './changes.js';
+import { isEncrypted, isReadable } from './crypto/keyring.js';
 import { createTextFile } from './editor/actions.js';
 import { encrypt, openKeys } from './locked.js';
 import { openMenu } from '../shared/menu.js';
 import { openRewind } from './rewind/dialog.js';
-import { grouped, membersOf } from './trash-groups.js';
+import { countOf, grouped } from './trash-groups.js';
 
 const byId = (id) => document.getElementById(id);
 const fill = (id, ...children) => replaceIfChanged(byId(id), ...children);
@@ -33,17 +33,16 @@ export function showFrame(currentView, uploads) {
   fill('used', used(view));
   fill('head', el('div', {}, crumbs(view), view.about && el('p', { class: 'soft' }, view.about)),
     el('div', { class: 'actions' }, view.retry, view.folder && folderButtons(currentView, uploads),
-      view.isTrash && !view.lockedSpace && mayRewind({ Space: view.space })
+      view.isTrash && isReadable(view.space) && mayRewind({ Space: view.space })
         && terse(t('Rewind'), 'rewind', () => openRewind({ Space: currentView().space, Path: '' })),
       view.past
         && button(t('Rewind to this time'), () => openRewind(currentView().past, currentView().past.at), 'primary'),
-      view.isTrash && view.items.length > 0 && (view.group
-        ? button(t('Restore all'), () => restore(grouped(currentView().items)), 'primary')
-        : mayPurge({ Space: view.space })
-          && button(t('Empty trash'), () => deleteForever(currentView().items), 'danger'))));
-  fill('tabs', view.isTrash && !view.group && trashTabs(view), view.past && pastNotice(currentView));
+      view.group && view.items.length > 0
+        && button(t('Restore all'), () => restore(grouped(currentView().items)), 'primary'),
+      view.offersEmptying && button(t('Empty trash'), () => emptyTrash(currentView().space), 'danger')));
+  fill('tabs', view.past && pastNotice(currentView));
   fill('placeholder', view.items.length === 0 && placeholder(currentView, uploads));
-  byId('total').textContent = total(membersOf(view.items));
+  byId('total').textContent = view.isTrash ? trashTotal(view) : total(view.items);
   allowSearch(!isEncrypted({ Space: (view.folder ?? view.past)?.Space ?? view.lockedSpace ?? view.space }));
 }
 
@@ -51,7 +50,7 @@ export function showFrame(currentView, uploads) {
 function allowSearch(isAllowed) {
   Object.assign(byId('search'), {
     disabled: !isAllowed,
-    placeholder: isAllowed ? t('Search all files') : t('Search is off'),
+    placeholder: isAllowed ? t('Search') : t('Search is off'),
   });
 }
 
@@ -72,19 +71,6 @@ function places({ lockedSpace, past, folder = past ?? (lockedSpace && { Space: l
     groups.length > 0 && el('p', {}, t('Groups')),
     ...groups.map((group) => link(folderHash(group), isEncrypted(group) ? 'lock' : 'people', titleOf(group))),
   ];
-}
-
-function trashTabs({ space }) {
-  const own = topFolders().filter((top) => !isViewer(top));
-  const tops = own.some(({ Space }) => Space === space) ? own : [...own, { Space: space, Path: '' }];
-  return el('nav', { class: 'trash-tabs', 'aria-label': 'Trash of' },
-    tops.map((top) =>
-      el('a', {
-        href: trashHash(top),
-        'aria-current': top.Space === space && 'page',
-        'aria-label': `Trash of ${titleOf(top)}`,
-      }, titleOf(top))
-    ));
 }
 
 function pastNotice(currentView) {
@@ -112,10 +98,9 @@ function used({ folder }) {
   ];
 }
 
-function crumbs({ past, folder = past, title, space, group }) {
+function crumbs({ past, folder = past, title, isTrash, isWhole }) {
   const crumb = (href, text) => el('span', {}, el('a', { href }, text), icon('right'));
-  return el('nav', { class: 'crumbs', 'aria-label': t('Folders') },
-    group && crumb(trashHash({ Space: space }), t('Trash')),
+  return el('nav', { class: 'crumbs', 'aria-label': t('Folders') }, isTrash && !isWhole && crumb('#trash', t('Trash')),
     folder && isReceived(folder) && crumb('#received', t('Shared with me')),
     folder && foldersAbove(folder).map((above) => crumb(folderHash({ ...above, at: folder.at }), titleOf(above))),
     el('h1', {}, title));
@@ -201,6 +186,10 @@ function placeholder(currentView, uploads) {
 
 /** Whether the folder may have had files. The top folder of a new space has had none. */
 const hasHistory = ({ Space, Path }) => Path !== '' || account.spaces.find(({ Name }) => Name === Space).Trash > 0;
+
+const trashTotal = (
+  { items },
+) => (items.length > 0 ? t('{count, plural, one {# item} other {# items}}', { count: countOf(items) }) : '');
 
 function total(items) {
   const folders = items.filter(isFolder).length;

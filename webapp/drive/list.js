@@ -1,9 +1,9 @@
 // The list of a view, with its selection and shortcuts. One row is active: only that row is reached with Tab.
 
 import { el, find, replaceIfChanged, targetOf } from '../shared/dom.js';
-import { count, plural } from '../shared/format.js';
 import { iconButton } from '../shared/forms.js';
 import { icon } from '../shared/icons.js';
+import { t } from '../shared/language.js';
 import { actionsFor } from './actions.js';
 import { startDrag } from './drag.js';
 import { isFavourite } from './favourites.js';
@@ -33,6 +33,7 @@ export const listedItems = () => items;
 export function showList(next, nextUploads) {
   const isSameView = view?.hash === next.hash && view.column.title === next.column.title;
   view = next;
+  list.classList.toggle('is-trash', Boolean(view.isTrash));
   items = view.isOrdered ? view.items : sorted(view.items);
   const stillSelected = isSameView ? selectedItems() : [];
   selectedKeys.clear();
@@ -202,7 +203,10 @@ function switchLayout() {
 }
 
 function showMenu(targets, opener, event) {
-  openMenu(opener, targets.length === 1 ? targets[0].Name : plural(targets.length, 'item'), actionsFor(targets, view),
+  openMenu(opener,
+    targets.length === 1
+      ? targets[0].Name
+      : t('{count, plural, one {# item} other {# items}}', { count: targets.length }), actionsFor(targets, view),
     event);
 }
 
@@ -225,7 +229,9 @@ function select(some, isSelected) {
 }
 
 function drawBar(selected) {
-  const text = selected.length > 0 ? `${count(selected.length)} selected` : '';
+  const text = selected.length > 0
+    ? t('{count, plural, one {# selected} other {# selected}}', { count: selected.length })
+    : '';
   const actions = selected.length > 0 ? actionsFor(selected, view).flat().filter((one) => !one.isMenuOnly) : [];
   const hadFocus = bar.contains(document.activeElement);
   const run = (label) => actionsFor(selectedItems(), view).flat().find((action) => action.label === label).run();
@@ -235,7 +241,7 @@ function drawBar(selected) {
       actions.map((action) =>
         el('button', { type: 'button', class: 'button quiet', title: action.label, click: () => run(action.label) },
           icon(action.icon), el('span', {}, action.label))
-      )), iconButton('remove', 'Clear', 'selection', () => selectAll(false)));
+      )), iconButton('remove', t('Clear'), t('selection'), () => selectAll(false)));
   if (hadFocus && isChanged) {
     focusList();
   }

@@ -1,8 +1,9 @@
 // Locks and unlocks files, so that two people do not change one file at the same time.
 
-import { holderOf, lockText } from '../shared/file-lock.js';
+import { lockText } from '../shared/file-lock.js';
 import { dayAndTime, sentence } from '../shared/format.js';
 import { confirmAction } from '../shared/forms.js';
+import { t } from '../shared/language.js';
 import { toast } from '../shared/toast.js';
 import { may } from './account.js';
 import * as api from './api.js';
@@ -16,10 +17,10 @@ export function lockAction(file) {
   const { Lock } = file;
   if (!Lock) {
     return file.Kind === 'file' && may('change', file)
-      && { label: 'Lock', icon: 'lock', isMenuOnly: true, run: () => report(file, lock(file)) };
+      && { label: t('Lock'), icon: 'lock', isMenuOnly: true, run: () => report(file, lock(file)) };
   }
   return Lock.MayBreak && {
-    label: Lock.IsMine ? 'Unlock' : 'Break the lock',
+    label: Lock.IsMine ? t('Unlock') : t('Break the lock'),
     icon: 'unlock',
     isMenuOnly: true,
     run: () => report(file, unlock(file)),
@@ -30,9 +31,16 @@ export function lockAction(file) {
 async function lock(file) {
   const { Expires } = await api.lock(file).catch(async (failure) => {
     const { Lock } = failure.status === 423 ? await api.info(file) : { Lock: null };
-    throw Lock ? new Error(`You cannot lock “${file.Name}”. ${lockText(Lock)}.`) : failure;
+    throw Lock
+      ? new Error(`${t('You cannot lock “{name}”.', { name: file.Name })} ${sentence(lockText(Lock))}`)
+      : failure;
   });
-  toast(`“${file.Name}” is locked. Only you can change it, until you unlock it or until ${dayAndTime(Expires)}.`);
+  toast(
+    t('“{name}” is locked. Only you can change it, until you unlock it or until {time}.', {
+      name: file.Name,
+      time: dayAndTime(Expires),
+    }),
+  );
 }
 
 /** Asks first if unsaved work may depend on the lock. The list may show an earlier lock, so it is read again. */
@@ -40,18 +48,20 @@ async function unlock(file) {
   const { Lock } = await api.info(file);
   const remove = async () => {
     await api.unlock(file);
-    toast(`“${file.Name}” is unlocked.`);
+    toast(t('“{name}” is unlocked.', { name: file.Name }));
   };
   if (!Lock || (Lock.IsMine && !Lock.ByProgram)) {
     await remove();
     return;
   }
-  const label = Lock.IsMine ? 'Unlock' : 'Break the lock';
+  const label = Lock.IsMine ? t('Unlock') : t('Break the lock');
   const risk = Lock.IsMine
-    ? 'Save and close it there first, if you can.'
-    : `Ask ${holderOf(Lock)} first, if you can: changes that are not saved yet may have to be saved as a copy.`;
-  confirmAction(`${label}${Lock.IsMine ? '' : ' on'} “${file.Name}”?`, `${lockText(Lock)}. ${risk}`, label,
-    () => remove().then(() => announceChange(file)));
+    ? t('Save and close it there first, if you can.')
+    : t('Ask first, if you can: changes that are not saved yet may have to be saved as a copy.');
+  const title = Lock.IsMine
+    ? t('Unlock “{name}”?', { name: file.Name })
+    : t('Break the lock on “{name}”?', { name: file.Name });
+  confirmAction(title, `${sentence(lockText(Lock))} ${risk}`, label, () => remove().then(() => announceChange(file)));
 }
 
 function report(file, change) {

@@ -6,6 +6,7 @@ import { sentence } from '../shared/format.js';
 import { button } from '../shared/forms.js';
 import { showNewsWith, showPerson } from '../shared/frame.js';
 import { DriveUnavailable, RETRY_PAUSE } from '../shared/http.js';
+import { t } from '../shared/language.js';
 import { UNAVAILABLE, errorCard } from '../shared/parts.js';
 import { loadSession } from '../shared/session.js';
 import { undoLast } from '../shared/toast.js';
@@ -56,7 +57,7 @@ function uploadRows() {
     return [];
   }
   const finished = [...justStored].filter((file) => !isFolder(file) && isSame(parentOf(file), view.folder))
-    .map((file) => ({ name: keyInParent(file), sent: 1, size: 1, status: 'Uploaded' }));
+    .map((file) => ({ name: keyInParent(file), sent: 1, size: 1, status: t('Uploaded') }));
   return [...finished, ...uploads.rows(view.folder)];
 }
 
@@ -155,9 +156,9 @@ async function viewAfter(failure, hash) {
   if (isGone(failure)) {
     return {
       ...blank,
-      title: 'Not found',
-      nextStep: el('a', { class: 'button primary', href: '#' }, 'Go to my files'),
-      empty: ['folder', 'This folder is not here', 'It was moved or deleted, or it is not shared with you.'],
+      title: t('page|Not found'),
+      nextStep: el('a', { class: 'button primary', href: '#' }, t('Go to my files')),
+      empty: ['folder', t('This folder is not here'), t('It was moved or deleted, or it is not shared with you.')],
     };
   }
   if (failure instanceof DriveUnavailable) {
@@ -167,19 +168,19 @@ async function viewAfter(failure, hash) {
   if (hash === view?.hash && !view.nextStep) {
     return {
       ...view,
-      retry: button('Try again', load),
-      about: `This list may be out of date. ${sentence(failure.message)}`,
+      retry: button(t('Try again'), load),
+      about: `${t('This list may be out of date.')} ${sentence(failure.message)}`,
     };
   }
   return {
     ...blank,
-    title: 'Files',
-    nextStep: button('Try again', load, 'primary'),
+    title: t('Files'),
+    nextStep: button(t('Try again'), load, 'primary'),
     empty: [
       'server',
       ...(failure instanceof DriveUnavailable
         ? UNAVAILABLE
-        : ['This cannot be loaded now', sentence(failure.message)]),
+        : [t('This cannot be loaded now'), sentence(failure.message)]),
     ],
   };
 }

@@ -2,9 +2,14 @@
 // which the server has nothing, and the `mount` that says where it leads.
 
 import { drive, encodePath, send } from '../shared/http.js';
+import { t } from '../shared/language.js';
 import { folderHash } from './address.js';
 
-const NOTES = { declined: 'Removed from your files', ended: 'No longer shared with you', restricted: 'Restricted' };
+const NOTES = {
+  declined: t('Removed from your files'),
+  ended: t('No longer shared with you'),
+  restricted: t('Restricted'),
+};
 
 /** @param {string} text such as "mara/Photos/" */
 function placeOf(text) {
@@ -48,7 +53,9 @@ export function mountHash({ mount: { Target, State } }) {
 
 /** Says why the account has the item, or why it cannot be opened. */
 export const mountNote = ({ mount: { State, Kind, Owner } }) =>
-  NOTES[State] ?? { group: 'Group', restricted: 'Restricted', share: `From ${Owner}` }[Kind];
+  NOTES[State] ?? { group: t('Group'), restricted: t('Restricted'), share: t('From {name}', { name: Owner }) }[Kind];
+
+export const mountPeople = ({ mount }) => (mount.Kind === 'share' && mount.State === 'shown' ? [mount.Owner] : []);
 
 export const mountIcon = ({ mount }) => (mount.Kind === 'restricted' || mount.Target === null ? 'lock' : 'people');
 

@@ -1,7 +1,7 @@
 // Says what a move does to shares, links and earlier versions.
 
 import { el } from '../shared/dom.js';
-import { count } from '../shared/format.js';
+import { t } from '../shared/language.js';
 import { isBucket, nameOf, subjectOf } from '../shared/shares.js';
 import { PUBLIC, account, contains, isReceived, mayShare } from './account.js';
 
@@ -11,13 +11,16 @@ const warning = (text) => el('p', { class: 'name-warning' }, text);
 const isValid = ({ EndsAt }) => !EndsAt || Date.parse(EndsAt) > Date.now();
 
 /** Returns false unless the folder is public. */
-export const publicWarning = ({ Space }) => Space === PUBLIC && warning('Everyone can open the files in this folder.');
+export const publicWarning = ({ Space }) =>
+  Space === PUBLIC && warning(t('Everyone can open the files in this folder.'));
 
 /** Returns the elements to show before `items` move into `folder`. */
 export function moveWarning(items, folder) {
   const leaving = items.filter((item) => item.Space !== folder.Space);
   const closing = account.shares.filter((share) => isBucket(share) && items.some((item) => contains(item, share)))
-    .map((share) => warning(`The bucket “${nameOf(share)}” loses its S3 policy and ACLs, and is closed to others.`));
+    .map((share) =>
+      warning(t('The bucket “{name}” loses its S3 policy and ACLs, and is closed to others.', { name: nameOf(share) }))
+    );
   if (leaving.length === 0) {
     return closing;
   }
@@ -32,11 +35,12 @@ export function moveWarning(items, folder) {
   return [
     ...closing,
     isByCopy
-      ? warning('Links, shares and earlier versions do not move here. They go to the trash with the original.')
-      : el('p', { class: 'soft' }, 'Earlier versions move here too.'),
-    !isByCopy && leaving.some(isReceived) && warning('Any links and shares end, unless their owner may share here.'),
-    ...shareList('These links and shares end:', keepsOwn ? [] : moving.filter(isCertain)),
-    ...shareList('These end unless their owner may share here:', moving.filter((share) => !isCertain(share))),
+      ? warning(t('Links, shares and earlier versions do not move here. They go to the trash with the original.'))
+      : el('p', { class: 'soft' }, t('Earlier versions move here too.')),
+    !isByCopy && leaving.some(isReceived)
+    && warning(t('Any links and shares end, unless their owner may share here.')),
+    ...shareList(t('These links and shares end:'), keepsOwn ? [] : moving.filter(isCertain)),
+    ...shareList(t('These end unless their owner may share here:'), moving.filter((share) => !isCertain(share))),
   ];
 }
 
@@ -48,6 +52,7 @@ const shareList = (
   : [
     warning(text),
     el('ul', { class: 'ending-shares' },
-      shares.slice(0, MOST_NAMED).map((share) => el('li', {}, `${subjectOf(share)}: “${nameOf(share)}”`)),
-      shares.length > MOST_NAMED && el('li', {}, `and ${count(shares.length - MOST_NAMED)} more`)),
+      shares.slice(0, MOST_NAMED).map((share) =>
+        el('li', {}, t('{recipient}: “{name}”', { recipient: subjectOf(share), name: nameOf(share) }))
+      ), shares.length > MOST_NAMED && el('li', {}, t('and {count} more', { count: shares.length - MOST_NAMED }))),
   ]);

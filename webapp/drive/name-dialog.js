@@ -4,11 +4,12 @@ import { urlOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { VERBATIM, button, field, form, openDialog, submit } from '../shared/forms.js';
 import { exchange, withMessages } from '../shared/http.js';
+import { t } from '../shared/language.js';
 import { windowsWarning } from '../shared/names.js';
 import { childOf } from './api.js';
 import { stored } from './encrypted.js';
 
-const TAKEN = 'This name is already used in this folder. Choose another one.';
+const TAKEN = t('This name is already used in this folder. Choose another one.');
 
 /** The part of a file name before its extension. */
 const stemOf = (name) => name.replace(/(?<=.)\.\w+$/, '');
@@ -17,7 +18,7 @@ const stemOf = (name) => name.replace(/(?<=.)\.\w+$/, '');
 export function askName({ title, label, name = '', notes = [] }, act) {
   const dialog = openDialog(title);
   const warning = el('p', { class: 'name-warning', role: 'status' }, name && windowsWarning(name));
-  const nameField = field('Name', {
+  const nameField = field(t('Name'), {
     name: 'name',
     value: name,
     required: true,
@@ -27,7 +28,7 @@ export function askName({ title, label, name = '', notes = [] }, act) {
     },
   });
   let result = null;
-  const buttons = [button('Cancel', dialog.close, 'quiet'), submit(label)];
+  const buttons = [button(t('Cancel'), dialog.close, 'quiet'), submit(label)];
   dialog.show(form([nameField, warning, ...notes], buttons, async (values) => {
     if (values.name !== name) {
       result = await act(checked(values.name.trim())).catch(withMessages({ 409: TAKEN, 412: TAKEN }));
@@ -40,7 +41,7 @@ export function askName({ title, label, name = '', notes = [] }, act) {
 
 /** Creates a folder in `parent`. Resolves with it, or with null. */
 export function askNewFolder(parent) {
-  return askName({ title: 'New folder', label: 'Create' }, async (name) => {
+  return askName({ title: t('New folder'), label: t('Create') }, async (name) => {
     const folder = childOf(parent, name, true);
     if ((await exchange('PUT', urlOf(await stored(folder)))).status !== 201) {
       throw new Error(TAKEN);
@@ -51,10 +52,10 @@ export function askNewFolder(parent) {
 
 function checked(name) {
   if (name.includes('/')) {
-    throw new Error('A name cannot contain /. Leave it out.');
+    throw new Error(t('A name cannot contain /. Leave it out.'));
   }
   if (/^\.{0,2}$/.test(name)) {
-    throw new Error('A name needs more than spaces or dots.');
+    throw new Error(t('A name needs more than spaces or dots.'));
   }
   return name;
 }

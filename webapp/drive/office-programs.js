@@ -5,6 +5,7 @@ import { el } from '../shared/dom.js';
 import { isInTheWay, lockText } from '../shared/file-lock.js';
 import { dayAndTime, sentence } from '../shared/format.js';
 import { button, copyField, doneButton, form, openDialog, submit } from '../shared/forms.js';
+import { t } from '../shared/language.js';
 import { toast } from '../shared/toast.js';
 import { may } from './account.js';
 import { info, programAddress } from './api.js';
@@ -30,13 +31,15 @@ export const programActions = (file) =>
     file.Kind === 'file' && types.test(file.Name) && may('read', file) && !isEncrypted(file)
   )
     .map((program) => ({
-      label: `Open in ${program.name}`,
+      label: t('Open in {program}', { program: program.name }),
       icon: 'screen',
       isMenuOnly: true,
       run: () =>
         open(file, program)
           .catch((failure) =>
-            toast(`“${file.Name}” could not be opened. ${sentence(failure.message)}`, { stays: true })
+            toast(`${t('“{name}” could not be opened.', { name: file.Name })} ${sentence(failure.message)}`, {
+              stays: true,
+            })
           ),
     }));
 
@@ -46,11 +49,11 @@ async function open(file, program) {
     await start(file, program, true);
     return;
   }
-  const dialog = openDialog(`“${file.Name}” is locked`);
+  const dialog = openDialog(t('“{name}” is locked', { name: file.Name }));
   dialog.show(
-    form([el('p', {}, `${lockText(Lock)}. You can read it, but not save changes to it.`)], [
-      button('Cancel', dialog.close),
-      submit('Open to read'),
+    form([el('p', {}, sentence(lockText(Lock)), ' ', t('You can read it, but not save changes to it.'))], [
+      button(t('Cancel'), dialog.close),
+      submit(t('Open to read')),
     ], async () => {
       await start(file, program, false);
       dialog.close();
@@ -66,18 +69,30 @@ async function start(file, program, wantsToEdit) {
   document.body.append(link);
   link.click();
   link.remove();
-  toast(`Opening “${file.Name}” in ${program.name}${isEditing ? '' : ', only to read'} …`, {
-    extra: button('Nothing opens?', () => showHelp(program, address, isEditing), 'quiet long'),
-  });
+  const names = { name: file.Name, program: program.name };
+  toast(
+    isEditing
+      ? t('Opening “{name}” in {program} …', names)
+      : t('Opening “{name}” in {program}, only to read …', names),
+    {
+      extra: button(t('Nothing opens?'), () => showHelp(program, address, isEditing), 'quiet long'),
+    },
+  );
 }
 
-function showHelp({ name }, { Url, Expires }, isEditing) {
-  const dialog = openDialog(`If ${name} does not open`);
-  dialog.show(el('p', {}, `${name} must be installed on this device. If your browser asks whether to open it, agree.`),
-    el('p', {}, `You can also start ${name} yourself, choose Open, and paste this address as the name of the file.`),
-    copyField('Address of the file', Url),
+function showHelp({ name: program }, { Url, Expires }, isEditing) {
+  const dialog = openDialog(t('If {program} does not open', { program }));
+  dialog.show(
+    el('p', {},
+      t('{program} must be installed on this device. If your browser asks whether to open it, agree.', { program })),
+    el('p', {},
+      t('You can also start {program} yourself, choose Open, and paste this address as the name of the file.', {
+        program,
+      })),
+    copyField(t('Address of the file'), Url),
     el('small', { class: 'soft' },
-      `It works without a password until ${dayAndTime(Expires)}, so keep it to yourself.`),
-    isEditing && el('p', {}, 'Or lock the file, download it, and upload it again when you have changed it.'),
-    doneButton(dialog));
+      t('It works without a password until {time}, so keep it to yourself.', { time: dayAndTime(Expires) })),
+    isEditing && el('p', {}, t('Or lock the file, download it, and upload it again when you have changed it.')),
+    doneButton(dialog),
+  );
 }

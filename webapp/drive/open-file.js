@@ -1,5 +1,6 @@
 // Keeps the viewer and the address in step, so that an open file can be bookmarked and Back closes it.
 
+import { t } from '../shared/language.js';
 import { toast } from '../shared/toast.js';
 import { openViewer } from '../shared/viewer.js';
 import { may, mayShare } from './account.js';
@@ -35,7 +36,7 @@ export async function openFile(key, cameFromList) {
   let index = files.findIndex((file) => file.key === key);
   if (index < 0) {
     history.replaceState(null, '', hash);
-    toast('This file is no longer here. It may have been renamed, moved or deleted.', { stays: true });
+    toast(t('This file is no longer here. It may have been renamed, moved or deleted.'), { stays: true });
     return;
   }
   sources = files.map((file) => (isEncrypted(file) ? viewable(file) : { ...file, url: fileUrl(file, {}) }));
@@ -62,8 +63,8 @@ export async function openFile(key, cameFromList) {
 function actionsFor(file) {
   /** @type {import('../shared/viewer.js').Action[]} */
   const actions = [
-    mayEdit(file) && { label: 'Edit', icon: 'edit', run: () => editAndReload(file) },
-    mayShare(file) && { label: 'Share', icon: 'link', run: () => share(file) },
+    mayEdit(file) && { label: t('Edit'), icon: 'edit', run: () => editAndReload(file) },
+    mayShare(file) && { label: t('Share'), icon: 'link', run: () => share(file) },
   ];
   return actions.filter(Boolean);
 }

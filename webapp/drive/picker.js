@@ -5,6 +5,7 @@ import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
 import { button, iconButton, openDialog } from '../shared/forms.js';
 import { folderTile, icon } from '../shared/icons.js';
+import { t } from '../shared/language.js';
 import { account, contains, foldersAbove, takesFiles, titleOf, topFolders } from './account.js';
 import { parentOf } from './address.js';
 import { canTransfer, listFolder } from './api.js';
@@ -32,12 +33,12 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
       el('span', { class: 'named' }, titleOf(folder)), icon('right'));
   const choices = (folders) => {
     const outside = folders.filter((folder) => !items.some((item) => contains(item, folder)));
-    return outside.length > 0 ? outside.map(choice) : el('p', { class: 'soft' }, 'There are no folders in here.');
+    return outside.length > 0 ? outside.map(choice) : el('p', { class: 'soft' }, t('There are no folders in here.'));
   };
   const buttons = (folder) =>
     el('div', { class: 'buttons picker-buttons' },
-      folder && button('New folder', async () => showFolder(await askNewFolder(folder) ?? folder)),
-      button('Cancel', dialog.close, 'quiet'),
+      folder && button(t('New folder'), async () => showFolder(await askNewFolder(folder) ?? folder)),
+      button(t('Cancel'), dialog.close, 'quiet'),
       el('button', {
         type: 'button',
         class: 'button primary',
@@ -49,12 +50,12 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
       }, label));
 
   function showTop() {
-    dialog.show(el('p', { class: 'place' }, 'All files'),
+    dialog.show(el('p', { class: 'place' }, t('All files')),
       el('div', { class: 'choices' },
         choices([...topFolders(), ...account.received.filter(isFolder)].filter(takesFiles).filter(isReachable))),
       !topFolders().every(isReachable) && !items.some((item) => item.mount)
-        && el('p', { class: 'soft' }, 'To bring files into or out of an encrypted space, download and upload them.'),
-      buttons(null));
+        && el('p', { class: 'soft' },
+          t('To bring files into or out of an encrypted folder, download and upload them.')), buttons(null));
   }
 
   async function showFolder(folder) {
@@ -65,7 +66,7 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
       (failure) => el('p', { class: 'error' }, sentence(failure.message)));
     if (wanted === folder) {
       dialog.show(
-        el('p', { class: 'place' }, iconButton('left', 'Back', 'the folder above', up),
+        el('p', { class: 'place' }, iconButton('left', t('Back'), t('the folder above'), up),
           [...above, folder].map(titleOf).join(' › ')),
         el('div', { class: 'choices' }, content),
         publicWarning(folder),

@@ -1,13 +1,13 @@
 // The order of the list. Folders always come first, and "photo 2" comes before "photo 10".
 
+import { compareNames } from '../shared/format.js';
 import { isFolder } from '../shared/shares.js';
 
-const { compare } = new Intl.Collator(undefined, { numeric: true });
 const NUMBERS = { size: (item) => item.Size ?? 0, changed: (item) => Date.parse(item.ModifiedAt) || 0 };
 
 export const order = { column: 'name', isAscending: true };
 
-export const byName = (one, other) => compare(one.Name, other.Name);
+export const byName = (one, other) => compareNames(one.Name, other.Name);
 
 /** Sorts by another column, or reverses the order. The largest and the newest files come first. */
 export function sortBy(column) {

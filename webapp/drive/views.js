@@ -3,40 +3,25 @@
 // `isOrdered`, its items cannot be sorted in another way. If it has `isStale`, that resolves with true once it has
 // changed on the server. A view of an earlier time has the folder `past` instead of `folder`.
 
-import { displayName } from '../shared/display-names.js';
 import { isActive, isBucket, noteOf, subjectOf } from '../shared/shares.js';
-import { plural } from '../shared/format.js';
+import { list } from '../shared/format.js';
 import { takeOverButton } from '../shared/hand-over.js';
-import { HttpError, drive, send } from '../shared/http.js';
-import { HISTORY_CUT } from '../shared/usage.js';
-import { PUBLIC, account, contains, isReceived, isSame, isViewer, locationOf, may, mayPurge, titleOf,
+import { HttpError } from '../shared/http.js';
+import { t } from '../shared/language.js';
+import { PUBLIC, account, contains, isReceived, isSame, isViewer, locationOf, may, titleOf,
   topFolders } from './account.js';
 import { parentOf } from './address.js';
-import { cursorOf, info, listFolder, listTrash } from './api.js';
+import { aboutUnreadable, info, listFolder } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';
 import { favourites } from './favourites.js';
 import { lockedView } from './locked.js';
 import { isDeclined } from './mounts.js';
 import { recent } from './recent.js';
 import { search } from './search/results.js';
-import { grouped } from './trash-groups.js';
 
-const LOCATION = { title: 'Location', text: locationOf };
-const WAS_IN = {
-  title: 'Was in',
-  text: (item) =>
-    [
-      item.IsMoved && 'Moved',
-      item.IsPartial && 'Incomplete',
-      isReceived(item)
-        ? [displayName(item.Space), ...parentOf(item).Path.split('/').slice(0, -1)].join(' › ')
-        : locationOf(item),
-      deleterOf(item),
-    ]
-      .filter(Boolean).join(' · '),
-};
+const LOCATION = { title: t('Location'), text: locationOf };
 const SHARED_WITH = {
-  title: 'Shared with',
+  title: t('Shared with'),
   text: (item) => {
     const shares = sharesOf(item).filter(isActive);
     const people = shares.filter((share) => share.Kind !== 'link').map(subjectOf);
@@ -46,28 +31,25 @@ const SHARED_WITH = {
     return distinct(
       [
         ...people,
-        links > 0 && plural(links, 'link'),
-        ended > 0 && plural(ended, 'ended share'),
-        stopped > 0 && `${plural(stopped, 'share')} not working`,
+        links > 0 && t('{count, plural, one {# link} other {# links}}', { count: links }),
+        ended > 0 && t('{count, plural, one {# ended share} other {# ended shares}}', { count: ended }),
+        stopped > 0 && t('{count, plural, one {# share} other {# shares}} not working', { count: stopped }),
       ].filter(Boolean),
     );
   },
   icon: (item) => (sharesOf(item).some((share) => share.Kind === 'link') ? 'link' : 'people'),
+  people: (item) => sharesOf(item).filter((share) => isActive(share) && share.Kind === 'account').map(subjectOf),
 };
 const SHARED_BY = {
-  title: 'Shared by',
-  text: (item) => distinct(account.received.filter((share) => contains(share, item)).map((share) => share.CreatedBy)),
+  title: t('Shared by'),
+  text: (item) => distinct(sharersOf(item)),
+  people: (item) => sharersOf(item),
 };
+const trash = async (accountLoaded, names) => (await import('./trash.js')).trash(accountLoaded, names);
 const VIEWS = new Map(Object.entries({ files, past, search, recent, favourites, received, shared, trash }));
 
-/** The items of a group have one deleter. */
-function deleterOf(item) {
-  const { DeletedBy } = item.members?.[0] ?? item;
-  return DeletedBy && DeletedBy !== account.name
-    && `by ${DeletedBy.startsWith('link ') ? 'a link' : displayName(DeletedBy)}`;
-}
-
 const sharesOf = (item) => account.shares.filter((share) => isSame(share, item));
+const sharersOf = (item) => account.received.filter((share) => contains(share, item)).map((share) => share.CreatedBy);
 const distinct = (texts) => [...new Set(texts)].join(', ');
 const keyOf = ({ Space, Path }) => `${Space}/${Path}`;
 
@@ -82,7 +64,7 @@ export function loadView([name, ...rest], accountLoaded) {
  */
 function folderOf([space, ...names]) {
   if ([space, ...names].some((name) => name === '.' || name === '..')) {
-    throw new HttpError(404, 'There is no such folder.');
+    throw new HttpError(404, t('There is no such folder.'));
   }
   return { Space: space || account.name, Path: names.join('/').replace(/[^/]$/, '$&/') };
 }
@@ -111,7 +93,8 @@ async function files(accountLoaded, names) {
     isStale: listing?.Tag && (async () => (await info(folder)).Tag !== listing.Tag),
     column: columnOf(folder),
     about: isEncrypted(folder)
-      ? `Encrypted in your browser. The server cannot read these files.${aboutUnreadable(listing?.unreadable)}`
+      ? [t('Encrypted in your browser. The server cannot read these files.'), aboutUnreadable(listing?.unreadable)]
+        .filter(Boolean).join(' ')
       : audienceOf(folder),
   };
 }
@@ -121,7 +104,7 @@ const mountsIn = (folder) => account.mounts.filter((item) => !isDeclined(item) &
 /** A viewer does not get the shares of the group, so an empty column would say that there are none. */
 function columnOf(folder) {
   if (isViewer(folder)) {
-    return { title: 'Owner', text: () => titleOf({ Space: folder.Space, Path: '' }) };
+    return { title: t('Owner'), text: () => titleOf({ Space: folder.Space, Path: '' }) };
   }
   return isReceived(folder) ? SHARED_BY : SHARED_WITH;
 }
@@ -143,47 +126,54 @@ async function past(accountLoaded, [at, ...names]) {
     past: folder,
     items,
     column: LOCATION,
-    about: aboutUnreadable(unreadable) || null,
-    empty: ['folder', 'This folder was empty', 'Choose “Other time” to find your files.'],
+    about: aboutUnreadable(unreadable),
+    empty: ['folder', t('This folder was empty'), t('Choose “Other time” to find your files.')],
   };
 }
-
-const aboutUnreadable = (unreadable) => (unreadable > 0
-  ? ` ${plural(unreadable, 'name')} could not be decrypted. The list is incomplete.`
-  : '');
 
 /** Says who else can see the folder, because a row shows only its own shares. A recipient gets the notes. */
 function audienceOf(folder) {
   if (folder.Space === PUBLIC) {
-    return 'Everyone who can use this server can open these files.';
+    return t('Everyone who can use this server can open these files.');
   }
   const noted = account.received.filter((share) => share.Note && contains(share, folder));
   if (isReceived(folder) && noted.length > 0) {
     return noted.map(({ CreatedBy, Note }) => noteOf({ Note: `${CreatedBy}: ${Note}` }));
   }
   if (isViewer(folder) && !may('add', folder)) {
-    return 'You are a viewer in this group: you can open and download these files.';
+    return t('You are a viewer in this group: you can open and download these files.');
   }
   const shares = account.shares.filter((share) =>
     contains(share, folder) && share.Rights.includes('see')
     && isActive(share) && !(isBucket(share) && share.With === null)
   );
-  const inSentence = (share) => (subjectOf(share) === share.WithDisplayName
-    ? share.WithDisplayName
-    : subjectOf(share).toLowerCase());
-  return shares.length > 0 && `Shared with ${distinct(shares.map(inSentence))}`;
+  const isNamed = (share) => subjectOf(share) === share.WithDisplayName;
+  const names = [...new Set(shares.filter(isNamed).map(subjectOf))];
+  return [
+    names.length > 0 && t('Shared with {names}', { names: list(names) }),
+    shares.some(({ Kind }) => Kind === 'link') && t('Shared with anyone with the link'),
+    shares.some((share) => share.Kind !== 'link' && !isNamed(share)) && t('Shared with everyone'),
+  ].filter(Boolean).join(' · ') || null;
 }
 
 function emptyFolder(folder) {
   if (!may('add', folder)) {
-    return ['folder', 'This folder is empty', 'Files appear here when others add them.'];
+    return ['folder', t('This folder is empty'), t('Files appear here when others add them.')];
   }
   if (!may('see', folder)) {
-    return ['upload', 'Add files to this folder', 'You can add files, but you cannot see what is in the folder.'];
+    return [
+      'upload',
+      t('Add files to this folder'),
+      t('You can add files, but you cannot see what is in the folder.'),
+    ];
   }
   return isSame(folder, topFolders()[0]) && !isEncrypted(folder)
-    ? ['upload', 'Upload your first files', 'Choose them, or drop them here. They stay private until you share them.']
-    : ['upload', 'This folder is empty', 'Choose files, or drop them here.'];
+    ? [
+      'upload',
+      t('Upload your first files'),
+      t('Choose them, or drop them here. They stay private until you share them.'),
+    ]
+    : ['upload', t('This folder is empty'), t('Choose files, or drop them here.')];
 }
 
 async function received(accountLoaded) {
@@ -191,13 +181,17 @@ async function received(accountLoaded) {
   const declined = account.mounts.filter(isDeclined);
   const isAccepted = (share) => !declined.some(({ mount }) => mount.Target === keyOf(share));
   return {
-    title: 'Shared with me',
+    title: t('Shared with me'),
     items: [
       ...await sharedItems(account.received.filter(isAccepted)),
       ...declined.map((item) => ({ ...item, key: item.mount.Target })),
     ],
     column: SHARED_BY,
-    empty: ['people', 'Nothing is shared with you yet', `Others find you by your name: ${account.name}.`],
+    empty: [
+      'people',
+      t('Nothing is shared with you yet'),
+      t('Files and folders appear here when others share them with you.'),
+    ],
   };
 }
 
@@ -205,15 +199,16 @@ async function shared(accountLoaded) {
   await accountLoaded;
   const stopped = account.shares.filter(({ MayTakeOver }) => MayTakeOver);
   return {
-    title: 'Shared by me',
+    title: t('Shared by me'),
     items: await sharedItems(account.shares),
     column: SHARED_WITH,
     about: stopped.length > 0
       && [
-        `${plural(stopped.length, 'link')} stopped working. `,
-        takeOverButton(stopped, 'stopped links', () => location.reload()),
+        t('{count, plural, one {# link} other {# links}} stopped working.', { count: stopped.length }),
+        ' ',
+        takeOverButton(stopped, t('stopped links'), () => location.reload()),
       ],
-    empty: ['link', 'You have not shared anything yet', 'Choose “Share” in the menu of a file or folder.'],
+    empty: ['link', t('You have not shared anything yet'), t('Choose “Share” in the menu of a file or folder.')],
   };
 }
 
@@ -227,50 +222,4 @@ function sharedItems(shares) {
     Path: share.Path,
     Name: titleOf(share),
   })));
-}
-
-/** Shows the trash of one space, so that emptying it affects no other; or one group of that trash. */
-async function trash(accountLoaded, [name, group]) {
-  await accountLoaded;
-  const space = name || account.name;
-  if (!account.isAdministrator && !topFolders().some((top) => top.Space === space && !isViewer(top))) {
-    throw new HttpError(404, 'There is no such trash.');
-  }
-  const locked = await lockedView(space);
-  if (locked) {
-    return { ...locked, title: 'Trash', isTrash: true, space };
-  }
-  const cursor = await cursorOf(space);
-  const { entries, unreadable } = await listTrash(space);
-  const { HistoryDays = 30, HistoryCutAt } = isReceived({ Space: space })
-    ? await send('GET', drive(`account/spaces/${space}`))
-    : account.spaces.find(({ Name }) => Name === space) ?? {};
-  const about = `Deleted files and folders can be restored for ${plural(HistoryDays, 'day')}.`
-    + (mayPurge({ Space: space }) ? '' : ' Only a manager of the group can delete them sooner.')
-    + (entries.some(({ IsPartial }) => IsPartial) ? ' Incomplete items lack files or their last changes.' : '')
-    + (entries.some(({ IsMoved }) => IsMoved) ? ' Moved items were not deleted; restoring one makes a copy.' : '')
-    + (HistoryCutAt ? ` ${HISTORY_CUT}` : '')
-    + (entries.some(({ EndsAt }) => EndsAt.startsWith('9999')) ? ' Versions of S3 objects stay until deleted.' : '')
-    + aboutUnreadable(unreadable);
-  const items = entries.filter((entry) => !group || entry.Group === group).map((entry) => ({
-    ...entry,
-    key: `${entry.Space}/${entry.Number}`,
-    Name: titleOf(entry),
-    ModifiedAt: entry.DeletedAt,
-  }));
-  const view = { isTrash: true, space, column: WAS_IN, about, isStale: async () => await cursorOf(space) !== cursor };
-  return group
-    ? {
-      ...view,
-      title: 'Removed together',
-      group,
-      items,
-      empty: ['delete', 'Nothing is left', 'Go back to the trash.'],
-    }
-    : {
-      ...view,
-      title: 'Trash',
-      items: grouped(items),
-      empty: ['delete', 'The trash is empty', 'What you delete appears here.'],
-    };
 }

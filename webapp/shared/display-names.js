@@ -29,7 +29,7 @@ export const sharedWith = (detail) =>
   ({ link: 'by a link', everybody: 'with everyone', bucket: 'as an S3 bucket' })[detail.split(' ')[0]]
     ?? `with ${displayName(recipientIn(detail))}`;
 
-const recipientIn = (detail) => /^\w+ (.*) \[/.exec(detail)?.[1];
+export const recipientIn = (detail) => /^\w+ (.*) \[/.exec(detail)?.[1];
 
 /** Asks for the display names that are not known yet. If that fails, the page shows the short names. */
 export async function learnNames(names) {

@@ -2,6 +2,7 @@
 
 import { el, replaceIfChanged } from '../../shared/dom.js';
 import { button, form, openDialog, submit } from '../../shared/forms.js';
+import { t } from '../../shared/language.js';
 import { peopleField } from '../people-field.js';
 import { FILTERS } from './choices.js';
 import { currentQuery, hasFilters, queryHash } from './query.js';
@@ -15,6 +16,7 @@ export function showSearchControls(view) {
   const query = currentQuery();
   bar.hidden = !query;
   more.hidden = !view.showMore;
+  more.textContent = query ? t('Show more results') : t('Show older');
   more.onclick = view.showMore;
   list.classList.toggle('has-passages', view.items.some((item) => item.Passage));
   if (query) {
@@ -27,7 +29,7 @@ export function showSearchControls(view) {
 function showFilters(query) {
   const focused = bar.querySelector('select:focus')?.getAttribute('name');
   replaceIfChanged(bar, FILTERS.map((filter) => menu(filter, query)), hasFilters(query)
-    && button('Clear filters', () => location.replace(queryHash({ text: currentQuery().text })), 'quiet'));
+    && button(t('Clear filters'), () => location.replace(queryHash({ text: currentQuery().text })), 'quiet'));
   for (const select of bar.querySelectorAll('select')) {
     select.selectedIndex = Math.max(0, [...select.options].findIndex(({ value }) => value === query[select.name]));
     if (select.name === focused) {
@@ -40,18 +42,18 @@ function menu({ name, label, any, choices }, query) {
   const change = ({ target }) => (target.value === OTHER_PERSON ? askPerson() : setFilter(name, target.value));
   return el('select', { name, 'aria-label': label, change }, el('option', { value: '' }, any),
     choices(query[name], lastFolder).map(({ value, text }) => el('option', { value }, text)),
-    name === 'by' && el('option', { value: OTHER_PERSON }, 'By another person…'));
+    name === 'by' && el('option', { value: OTHER_PERSON }, t('By another person…')));
 }
 
 const setFilter = (name, value) => location.replace(queryHash({ ...currentQuery(), [name]: value }));
 
 function askPerson() {
   showFilters(currentQuery()); // the menu shows its old choice if the user cancels
-  const dialog = openDialog('Last changed by');
-  const person = peopleField('Person', []);
+  const dialog = openDialog(t('Last changed by'));
+  const person = peopleField(t('Person'), []);
   person.classList.add('person-filter');
-  person.querySelector('input').placeholder = 'Account name';
-  dialog.show(form([person], [button('Cancel', dialog.close), submit('Show files')], ({ name }) => {
+  person.querySelector('input').placeholder = t('Name');
+  dialog.show(form([person], [button(t('Cancel'), dialog.close), submit(t('Show files'))], ({ name }) => {
     dialog.close();
     setFilter('by', name.trim().toLowerCase());
   }));

@@ -4,6 +4,7 @@ import { withoutFinderFiles } from '../../shared/finder.js';
 import { sentence } from '../../shared/format.js';
 import { button } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
+import { t } from '../../shared/language.js';
 import { locationOf, topFolders } from '../account.js';
 import { rememberId } from '../api.js';
 import { isEncrypted } from '../crypto/keyring.js';
@@ -20,9 +21,9 @@ export async function search(accountLoaded) {
     await accountLoaded; // the name of an encrypted folder must not be sent
   }
   const view = {
-    title: query.text ? `Results for “${query.text}”` : 'Search',
+    title: query.text ? t('Results for “{words}”', { words: query.text }) : t('noun|Search'),
     isOrdered: true,
-    column: { title: 'Location', text: locationOf },
+    column: { title: t('Location'), text: locationOf },
   };
   try {
     return { ...view, ...results(query, await loadPages(query)) };
@@ -30,7 +31,7 @@ export async function search(accountLoaded) {
     if (!REFUSALS.includes(failure.status)) {
       throw failure;
     }
-    return { ...view, items: [], empty: ['search', 'Nothing found', sentence(failure.message)] };
+    return { ...view, items: [], empty: ['search', t('Nothing found'), sentence(failure.message)] };
   }
 }
 
@@ -46,14 +47,14 @@ function results(query, pages) {
     items,
     showMore: Next ? showMore : null,
     about: [
-      isIndexing && 'Some files are still being indexed, so words in them are not found yet.',
-      pages.some((page) => !page.IsComplete) && 'There may be more. Add words or filters to find them.',
+      isIndexing && t('Some files are still being indexed, so words in them are not found yet.'),
+      pages.some((page) => !page.IsComplete) && t('There may be more. Add words or filters to find them.'),
     ]
       .filter(Boolean).join(' ') || null,
-    retry: isIndexing && button('Search again', () => reload()),
+    retry: isIndexing && button(t('Search again'), () => reload()),
     empty: pages.length > 0
-      ? ['search', 'Nothing found', advice(query, Contents)]
-      : ['search', 'Search all files', 'Type some words, or choose a filter.'],
+      ? ['search', t('Nothing found'), advice(query, Contents)]
+      : ['search', t('Search all files'), t('Type some words, or choose a filter.')],
   };
 }
 
@@ -85,9 +86,10 @@ function itemsOf(pages) {
 
 function advice(query, contents) {
   return [
-    hasFilters(query) ? 'Try fewer filters or other words.' : 'Try fewer or other words.',
-    contents === 'off' && 'This drive searches only names.',
-    'The trash is not searched.',
-    topFolders().some(isEncrypted) && 'Neither are encrypted files.',
+    hasFilters(query) ? t('Try fewer filters or other words.') : t('Try fewer or other words.'),
+    contents === 'off' && t('This drive searches only names.'),
+    topFolders().some(isEncrypted)
+      ? t('The trash and encrypted files are not searched.')
+      : t('The trash is not searched.'),
   ].filter(Boolean).join(' ');
 }

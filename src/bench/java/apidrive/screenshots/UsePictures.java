@@ -58,7 +58,7 @@ record UsePictures(Page page, Stage stage) {
                 .click("Create access key").see("not shown again").dialog());
         pictures.put("use-webhooks", () -> account("webhooks").click("New webhook")
                 .fill("url", "https://shop.example.org/hooks/drive", "folder", "Photos", "suffix", ".png").dialog());
-        pictures.put("use-encryption", () -> page.open("priya", "/drive/").click("Encrypt this space")
+        pictures.put("use-encryption", () -> page.open("priya", "/drive/").click("Encrypt my files")
                 .fill("first", "four words at the least", "second", "four words at the least").dialog());
     }
 
@@ -78,7 +78,7 @@ record UsePictures(Page page, Stage stage) {
                             + " --object-lock-mode COMPLIANCE --object-lock-retain-until-date "
                             + LocalDate.now().plusDays(90));
             return page.open("jonas", "/drive/#files/jonas/records/").click("Actions: Lease.pdf")
-                    .click("Details and versions").see("protected until").size(1220, 760).window();
+                    .click("Details and versions").see("Protected until").size(1220, 760).window();
         });
         pictures.put("use-s3-lifecycle", () -> {
             stage.terminal("aws s3 mb s3://logs", """

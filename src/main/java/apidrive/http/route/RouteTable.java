@@ -43,7 +43,7 @@ public final class RouteTable {
         /api/drive/account/recent-sign-in           jax-rs    own      password  read    any-case no-store directory
         /api/drive/account/second-factor            jax-rs    own      password  read    any-case no-store directory
         /api/drive/account/*                        jax-rs    own      light     read    any-case no-store directory
-        /api/drive/{search,recent,favourites}       jax-rs    own      heavy     read    any-case no-store directory
+        /api/drive/{search,recent/*,favourites}     jax-rs    own      heavy     read    any-case no-store directory
         /api/drive/mounts/*                         jax-rs    own      light     read    any-case no-store directory
         /api/drive/actors/*                         jax-rs    own      heavy     read    any-case no-store directory
         /api/drive/{shares/*,reads/*,people}        jax-rs    own      light     read    any-case no-store directory

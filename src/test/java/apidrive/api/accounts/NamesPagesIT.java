@@ -46,7 +46,7 @@ class NamesPagesIT extends OwnNodePageFixture {
 
     @Test
     void details_activity_trash_and_shares_show_no_short_name_or_media_type() {
-        open("/drive/#trash/" + TEAM, "by Tom Bäcker");
+        open("/drive/#trash", "Tom Bäcker", "Projekte Köln");
         open("/drive/#received", "Tom Bäcker");
         open("/drive/#shared", "Mara Lind");
         open("/drive/#files/" + TEAM + "/", "offer.docx");
@@ -55,7 +55,7 @@ class NamesPagesIT extends OwnNodePageFixture {
         shows("The members of Projekte Köln", "Tom Bäcker", "Document (DOCX)");
         browser.assertFitsAndIsAccessible("names-details");
         browser.click("Activity");
-        shows("Tom Bäcker shared “offer.docx” with Mara Lind");
+        shows("Tom Bäcker\nShared “offer.docx” with Mara Lind");
         open("/drive/#undo=zzthomas", "Tom Bäcker");
         open("/account/#groups/" + TEAM, "Tom Bäcker");
     }

@@ -166,7 +166,11 @@ class DrivePageIT extends DrivePageFixture {
         awaitNames("c.txt");
 
         browser.click("Trash");
-        awaitNames("Notes: a.txt and b.txt");
+        browser.click("Restore: Notes: a.txt and b.txt");
+        browser.awaitText("2 items restored");
+        mara.ok("POST", FILES + "Notes/a.txt?trash");
+        mara.ok("POST", FILES + "Notes/b.txt?trash");
+        browser.awaitText("Notes: a.txt and b.txt");
         browser.assertFitsAndIsAccessible("drive-trash");
         browser.click("Notes: a.txt and b.txt");
         awaitNames("a.txt", "b.txt");
@@ -181,7 +185,7 @@ class DrivePageIT extends DrivePageFixture {
     }
 
     @Test
-    void moves_files_between_spaces_and_empties_only_one_trash() {
+    void moves_files_between_spaces_and_empties_no_trash_of_a_group() {
         open("Taxes", "due.txt");
         act("due.txt", "Copy");
         pickTopFolder(2, "family");
@@ -200,13 +204,14 @@ class DrivePageIT extends DrivePageFixture {
 
         browser.click("Trash");
         browser.click("Empty trash");
+        browser.awaitText("Deleted files of groups and of other people stay");
         browser.click("Delete forever");
-        browser.awaitText("The trash is empty");
+        browser.awaitText("deleted forever");
+        awaitNames("due.txt");
 
-        assertThat(mara.read(TestFiles.FILES + "family/?trash")).contains("due.txt");
-        browser.click("Trash of family");
+        assertThat(mara.read(FILES + "?trash")).doesNotContain("Number");
         browser.click("Restore: due.txt");
-        awaitNames();
+        browser.awaitText("The trash is empty");
         assertThat(mara.read(TestFiles.FILES + "family/due.txt")).isEqualTo("text of due.txt");
     }
 
@@ -296,7 +301,7 @@ class DrivePageIT extends DrivePageFixture {
                        default_lock_mode = 'COMPLIANCE', default_lock_days = 30 WHERE key = 'Backups/'""");
         open("Backups", "log.txt");
         act("log.txt", "Details and versions");
-        browser.awaitText("protected until");
+        browser.awaitText("Protected until");
         assertThat(browser.find(".shield-mark").getAccessibleName()).startsWith("Protected until");
 
         act("log.txt", "Delete");
@@ -365,7 +370,7 @@ class DrivePageIT extends DrivePageFixture {
         browser.type("name", "jonas", Keys.ENTER);
         browser.awaitElement(By.cssSelector("[aria-label='Stop sharing: Plans']"));
         browser.click("Close: Share “Plans”");
-        browser.awaitText("Shared with jonas, anyone with the link");
+        browser.awaitText("Shared with jonas · Shared with anyone with the link");
         browser.click("Shared by me");
 
         browser.awaitText("jonas, 1 link");
@@ -400,9 +405,9 @@ class DrivePageIT extends DrivePageFixture {
         jonas.ok("POST", FILES + "Minutes/march.txt?move=Minutes/zoo.txt");
         TestAccounts.administrator(node).read(FILES + "Minutes/Old/may.txt");
         browser.click("Activity");
-        browser.awaitText("jonas renamed “march.txt” to “zoo.txt”");
+        browser.awaitText("jonas\nRenamed “march.txt” to “zoo.txt”");
         assertThat(browser.text())
-                .contains("opened “may.txt” as an administrator", "You shared the folder “Minutes” with jonas");
+                .contains("Opened “may.txt” as an administrator", "You\nShared “Minutes” with jonas");
         browser.assertFitsAndIsAccessible("drive-activity");
         press(Keys.ESCAPE);
 
@@ -413,7 +418,7 @@ class DrivePageIT extends DrivePageFixture {
         act("may.txt", "Show in folder");
         awaitNames("may.txt");
         act("may.txt", "Activity");
-        browser.awaitText("You saved “may.txt”");
+        browser.awaitText("You\nSaved “may.txt”");
         press(Keys.ESCAPE);
     }
 

@@ -56,7 +56,7 @@ class EncryptedPagesIT extends PageFixture {
     void the_browser_and_the_command_line_read_what_the_other_wrote() throws IOException {
         browser.recordRequests();
         TestClient mara = signInAsNew("mara", node.uri("/account/"));
-        browser.click("Encrypt this space");
+        browser.click("Encrypt my files");
         browser.awaitText("lost forever");
         browser.assertFitsAndIsAccessible("encryption-start");
         String recoveryKey = choosePassword();
@@ -217,7 +217,7 @@ class EncryptedPagesIT extends PageFixture {
     @Test
     void says_that_encryption_needs_https() {
         signInAsNew("otto", URI.create(node.uri("/account/").toString().replaceFirst("//[^:]+", "//drive-test")));
-        browser.click("Encrypt this space");
+        browser.click("Encrypt my files");
 
         browser.awaitText("only on a page that comes over https");
     }

@@ -148,7 +148,7 @@ class RightsTableTest {
             account | GET favourites, GET favourites/ids, PUT favourites/{id}, DELETE favourites/{id}
             account | GET mounts, PUT mounts/{id}, DELETE mounts/{id}
             account | GET actors, GET actors/{actor}
-            account | GET recent, GET encryption, GET encryption/spaces/{name}/members
+            account | GET recent, GET recent/deletions, GET encryption, GET encryption/spaces/{name}/members
             session | POST encryption/key, PUT encryption/key, DELETE encryption/key
             session | PUT encryption/spaces/{name}, DELETE encryption/spaces/{name}
             session | PUT encryption/spaces/{name}/members/{member}

@@ -36,6 +36,7 @@ import apidrive.directory.files.lookup.VisibleHistory;
 import apidrive.directory.files.quota.Ledger;
 import apidrive.directory.files.rows.EntryRows;
 import apidrive.directory.files.rows.TrashRows;
+import apidrive.directory.files.trash.RecentDeletions.Deletion;
 import apidrive.directory.files.version.Precondition;
 
 /**
@@ -47,9 +48,7 @@ public final class Trash {
     private static final int MAX_RESTORED = 1_000;  // in one call: a few seconds
 
     /** Has only what the caller may delete, and nothing that was deleted before it was shared with the caller. */
-    private static final String ITEMS = """
-            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial, is_moved, group_id,
-                   directory.present_name(NULL, regexp_replace(deleted_by, ' [^ ]*( move)?$', ''), deleted_at)
+    private static final String VISIBLE = """
               FROM directory.trash JOIN directory.entry USING (space, entry)
              WHERE space = ? AND ends_at > (SELECT directory.guarded(?))
                AND (? AND COALESCE(moved_at, deleted_at) > ?
@@ -57,11 +56,22 @@ public final class Trash {
                                 WHERE granted.space = trash.space AND granted.entry = trash.entry
                                   AND subject = ANY (?) AND may_delete))
             """;
+    private static final String ITEMS = """
+            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial, is_moved, group_id,
+                   directory.present_name(NULL, regexp_replace(deleted_by, ' [^ ]*( move)?$', ''), deleted_at)
+            """ + VISIBLE;
     private static final String PAGE = ITEMS + "AND entry > ? ORDER BY entry LIMIT ?";
     /** A folder comes before the files that were in it. Of two items with one path, the newer file comes first. */
     private static final String OF_GROUP = ITEMS + """
             AND group_id = ? AND starts_with(path, ?) AND (octet_length(path), -entry) > (?, ?)
             ORDER BY octet_length(path), -entry LIMIT ?""";
+    private static final String GROUPS = """
+            SELECT min(entry), min(path COLLATE "C"), max(deleted_at), max(ends_at), bool_and(version IS NOT NULL),
+                   bool_or(is_partial), bool_or(is_moved), group_id, directory.present_name(NULL,
+                       regexp_replace(min(deleted_by), ' [^ ]*( move)?$', ''), max(deleted_at)),
+                   count(*), max(path COLLATE "C")
+            """ + VISIBLE + """
+            GROUP BY group_id HAVING max(deleted_at) < ? ORDER BY 3 DESC LIMIT ?""";
     private static final String REMOVE = """
             DELETE FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > (SELECT directory.guarded(?))
             RETURNING ends_at""";
@@ -161,6 +171,17 @@ public final class Trash {
         return page.read(connection, PAGE, row -> item(space, row, caller), top.space(), directory.now(),
                 top.inherited().has(Right.DELETE), VisibleHistory.start(connection, top, caller, Right.DELETE),
                 caller.subjects(connection), after, page.wanted());
+    }
+
+    /** Fills a page with the groups before a time that the caller may restore, the newest first. */
+    Page<Deletion> deletions(Connection connection, String space, Instant time, Caller caller,
+            PageBuilder<Deletion> page) throws SQLException {
+        Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
+        return !top.inherited().has(Right.READ) ? Page.empty() : page.read(connection, GROUPS,
+                row -> new Deletion(item(space, row, caller), row.getInt(10), row.getString(11)), top.space(),
+                directory.now(), top.inherited().has(Right.DELETE),
+                VisibleHistory.start(connection, top, caller, Right.DELETE), caller.subjects(connection), time,
+                page.wanted());
     }
 
     /**

@@ -212,7 +212,7 @@ class UndoPageIT extends OwnNodePageFixture {
         browser.click("Activity");
         browser.awaitText("with “Laptop”");
         browser.assertFitsAndIsAccessible("undo-activity");
-        browser.click("Undo from here: sam saved “may.locked”");
+        browser.click("Undo from here: sam · Saved “may.locked”");
         browser.awaitText("All changes of sam");
         browser.assertFitsAndIsAccessible("undo-whose");
         browser.click("Only the changes of “Laptop”");
@@ -222,8 +222,8 @@ class UndoPageIT extends OwnNodePageFixture {
         assertThat(admin.read(FILES + "sam-team/Bills/")).contains("may.txt").doesNotContain("may.locked");
         browser.click("Done");
         browser.click("Activity");
-        browser.awaitText("You undid the changes of “Laptop” in “Sales and Marketing” since");
-        browser.clickOn("[aria-label^='Undo from here: You undid']");
+        browser.awaitText("You\nUndid changes in “Sales and Marketing” since");
+        browser.clickOn("[aria-label^='Undo from here: You · Undid']");
         confirm();
         admin.get(FILES + "sam-team/Bills/may.locked").is(200);
     }
