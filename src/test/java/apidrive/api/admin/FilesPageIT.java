@@ -203,7 +203,7 @@ class FilesPageIT {
     @Test
     void warns_of_an_old_dump_until_a_new_one_is_stored() {
         browser.show("overview");
-        browser.awaitText("The last dump was made");
+        browser.awaitText("The database was last saved");
         node.directory().execute("""
                 UPDATE directory.dump_status
                    SET dumped_at = now() - interval '50 hours', changed_at = now() - interval '49 hours',

@@ -76,7 +76,7 @@ class OverviewPageIT {
         node.directory().update(addFiles, 93_000_000);
 
         browser.show("overview");
-        browser.awaitText("The space “busy” has little room for more files");
+        browser.awaitText("“busy” has little room for more files");
         browser.screenshot("admin-file-limit");
         browser.click(By.linkText("Raise the limit"));
         browser.await("the rules", () -> browser.find("[name=maxFiles]").isDisplayed());
@@ -112,7 +112,7 @@ class OverviewPageIT {
         browser.await("the dialog", () -> browser.find("[name=quota]").isDisplayed());
         browser.find("[name=quota]").clear();
         browser.click("Save");
-        browser.await("that the space has room", () -> !browser.text().contains("The space “mara”"));
+        browser.await("that the space has room", () -> !browser.text().contains("The storage of “mara”"));
     }
 
     @Test

@@ -1,0 +1,20 @@
+package apidrive.testing;
+
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** The words of the drive's inner workings, which the ordinary pages avoid. */
+public final class UnknownWords {
+    private static final Pattern WORDS = Pattern.compile("(?i)\\b(SOS|dtfc|Hifadhi|Cloudstrype|slots?|chunks?|nodes?"
+            + "|(?<!active )director(y|ies)|primary|drain(ing|ed)?|closed network|writer token|master key|reviews?"
+            + "|(?<!or a |by |and )spaces?(?! selects| or))\\b");  // the character and the key are allowed
+
+    private UnknownWords() {
+    }
+
+    /** Returns the unknown words of an English text. */
+    public static List<String> in(String text) {
+        return WORDS.matcher(text).results().map(MatchResult::group).toList();
+    }
+}
