@@ -45,7 +45,7 @@ final class SourceMessages {
         if (name.endsWith(".js")) {
             readCalls(file, "(?<![\\w.])(?:\\.\\.\\.)?(?:t|rich)", SCRIPT_LITERAL);
         } else if (name.endsWith(".java")) {
-            readCalls(file, "\\.translate", JAVA_LITERAL);
+            readCalls(file, "(?<!InvalidField)\\.translate", JAVA_LITERAL);
         } else if (name.endsWith(".html")) {
             IN_PAGE.matcher(Files.readString(file)).results().forEach(field -> messages.add(field.group(1)));
         }
