@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 import org.openqa.selenium.By;
+import org.openqa.selenium.Cookie;
 import org.openqa.selenium.JavascriptException;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -19,6 +20,7 @@ import org.openqa.selenium.support.ui.WebDriverWait;
  */
 final class Page implements AutoCloseable {
     static final String DRIVE = "https://drive.example.org";
+    private static final String LANGUAGE_COOKIE = "apidrive-language";
     private static final int WIDTH = 1100;
     private static final int HEIGHT = 700;
     private static final int TALL = 1600;
@@ -70,6 +72,14 @@ final class Page implements AutoCloseable {
         driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
         person = null;
         return load(url);
+    }
+
+    /** Shows the page in the language with this code. The next page is in English again. */
+    Page language(String code) {
+        driver.manage().addCookie(new Cookie(LANGUAGE_COOKIE, code));
+        load(driver.getCurrentUrl());
+        driver.manage().deleteCookieNamed(LANGUAGE_COOKIE);
+        return this;
     }
 
     private Page load(String url) {

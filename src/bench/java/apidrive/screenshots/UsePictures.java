@@ -21,6 +21,7 @@ record UsePictures(Page page, Stage stage) {
         pictures.put("use-arrange", () -> page.open("jonas", "/drive/").click("Actions: Projects")
                 .see("Remove from my files").size(1100, 520).window());
         pictures.put("use-phone", () -> files().size(390, 700).window());
+        pictures.put("use-language", () -> files().language("de").see("Meine Dateien").size(1100, 600).window());
         pictures.put("use-view", () -> files().click("Spring launch.md").see("A plan for rain").window());
         pictures.put("use-search", () -> page.open("mara", "/drive/#search/launch").size(1100, 500)
                 .see("Spring launch.md", "Launch budget.csv").window());
