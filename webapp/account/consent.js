@@ -3,14 +3,16 @@
 import { el } from '../shared/dom.js';
 import { form, submit } from '../shared/forms.js';
 import { send } from '../shared/http.js';
+import { rich, t } from '../shared/language.js';
 import { pageCard } from '../shared/parts.js';
 import { sentence } from '../shared/format.js';
 
-const INVALID = 'This app cannot be connected';
+const INVALID = t('This app cannot be connected');
+const REPORT = t('Report this to the developer of the app.');
 const SCOPES = {
-  read: ['See and download all your files, and those shared with you', 'See your name and e-mail address'],
-  write: ['Add, change and delete files, as you can'],
-  groups: ['See your groups and their members'],
+  read: [t('See and download all your files, and those shared with you'), t('See your name and e-mail address')],
+  write: [t('Add, change and delete files, as you can')],
+  groups: [t('See your groups and their members')],
 };
 
 /** Builds the consent form. `query` is the query string of the application's request. */
@@ -23,8 +25,8 @@ export async function consentForm(session, query) {
     if (failure.status !== 400) {
       throw failure;
     }
-    return pageCard(INVALID, `${sentence(failure.message)} Report this to the developer of the app.`,
-      el('a', { class: 'button', href: '#' }, 'Go to your account'));
+    return pageCard(INVALID, `${sentence(failure.message)} ${REPORT}`,
+      el('a', { class: 'button', href: '#' }, t('Go to your account')));
   }
   const { protocol, host } = new URL(request.redirect_uri);
   const place = ['http:', 'https:'].includes(protocol) ? host : protocol.slice(0, -1);
@@ -33,17 +35,21 @@ export async function consentForm(session, query) {
   const decision = `../oauth2/authorize/?redirect_uri=${encodeURIComponent(request.redirect_uri)}&${others}`;
   const answer = async (allow) => location.replace((await send('POST', decision, { allow })).location);
   if (request.error) {
-    return pageCard(INVALID, `Its request is not valid (${request.error}). Report this to the developer of the app.`,
-      form([], [submit(`Go back to ${place}`, '')], () => answer(false)));
+    return pageCard(INVALID, `${t('Its request is not valid ({code}).', { code: request.error })} ${REPORT}`,
+      form([], [submit(t('Go back to {place}', { place }), '')], () => answer(false)));
   }
-  const allow = submit('Allow');
-  return pageCard(['Connect “', el('bdi', {}, request.application), '”?'],
-    `This app asks for access to your account ${session.Account}. It will be able to:`,
+  const allow = submit(t('Allow'));
+  return pageCard(rich('Connect “{name}”?', { name: el('bdi', {}, request.application) }),
+    t('This app asks for access to your account {name}. It will be able to:', {
+      name: session.DisplayName || session.Account,
+    }),
     form([
       el('ul', { class: 'scopes' },
         request.scopes.flatMap((scope) => SCOPES[scope]).map((text) => el('li', {}, text))),
-      el('p', {}, 'The app was registered by ', el('b', {}, request.owner), ' and runs at ', el('b', {}, place),
-        '. Allow it only if you trust both.'),
-    ], [submit('Cancel', ''), allow], (_, pressed) => answer(pressed === allow)),
-    el('p', { class: 'note' }, 'You can revoke its access at any time, under “Apps and keys” in your account.'));
+      el('p', {}, rich('The app was registered by {owner} and runs at {place}. Allow it only if you trust both.', {
+        owner: el('b', {}, request.owner),
+        place: el('b', {}, place),
+      })),
+    ], [submit(t('Cancel'), ''), allow], (_, pressed) => answer(pressed === allow)),
+    el('p', { class: 'note' }, t('You can revoke its access at any time, under “Apps and keys” in your account.')));
 }

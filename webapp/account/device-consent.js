@@ -3,6 +3,7 @@
 import { el } from '../shared/dom.js';
 import { form, submit } from '../shared/forms.js';
 import { drive, send } from '../shared/http.js';
+import { t } from '../shared/language.js';
 import { pageCard } from '../shared/parts.js';
 import { requireRecentSignIn } from '../shared/session.js';
 
@@ -10,24 +11,28 @@ const KINDS = {
   connect: {
     check: 'account/devices/check',
     allow: 'account/devices',
-    where: 'app',
-    verb: 'Connect',
-    title: 'Connect this device?',
-    text: 'It can then open, change, delete and share your files, as you can.',
+    again: t('It was used already, or it is too old. Start again in the app.'),
+    question: t('Did you start this in your app?'),
+    next: t('Go back to the app to continue. You can close this page.'),
+    verb: t('Connect'),
+    title: t('Connect this device?'),
+    text: t('It can then open, change, delete and share your files, as you can.'),
   },
   program: {
     check: 'sign-on/program/check',
     allow: 'sign-on/program/allow',
-    where: 'terminal',
-    verb: 'Allow',
-    title: 'Sign in on the command line?',
-    text: 'It can then do all that you can, and create tokens and keys.',
+    again: t('It was used already, or it is too old. Start again in the terminal.'),
+    question: t('Did you start this in your terminal?'),
+    next: t('Go back to the terminal to continue. You can close this page.'),
+    verb: t('Allow'),
+    title: t('Sign in on the command line?'),
+    text: t('It can then do all that you can, and create tokens and keys.'),
   },
 };
 
 /** Builds the consent form. `request` is the signed request that the app got from the server. */
 export async function deviceConsent(session, kind, request) {
-  const { check, allow, where, verb, title, text } = KINDS[kind];
+  const { check, allow, again, question, next, verb, title, text } = KINDS[kind];
   let device;
   try {
     device = await send('POST', drive(check), { Request: request });
@@ -35,21 +40,23 @@ export async function deviceConsent(session, kind, request) {
     if (failure.status !== 404) {
       throw failure;
     }
-    return outcome('This link has ended', `It was used already, or it is too old. Start again in the ${where}.`);
+    return outcome(t('This link has ended'), again);
   }
-  const cancel = submit('Cancel', '');
+  const cancel = submit(t('Cancel'), '');
   const decide = async (_, pressed) => {
     if (pressed === cancel) {
-      finish(outcome('Nothing was connected', 'The device has no access to your files. You can close this page.'));
+      finish(
+        outcome(t('Nothing was connected'), t('The device has no access to your files. You can close this page.')),
+      );
     } else {
       if (kind === 'program') {
         await requireRecentSignIn(); // the command's sign-in is as old as that of this browser
       }
       await send('POST', drive(allow), { Request: request });
-      finish(outcome('Your device is connected', `Go back to the ${where} to continue. You can close this page.`));
+      finish(outcome(t('Your device is connected'), next));
     }
   };
-  const card = pageCard(title, text, facts(session, device), warning(device, where),
+  const card = pageCard(title, text, facts(session, device), warning(device, question),
     form([], [cancel, submit(verb)], decide));
   const finish = (result) => {
     history.replaceState(null, '', location.pathname); // a reload must not ask again
@@ -59,21 +66,19 @@ export async function deviceConsent(session, kind, request) {
   return card;
 }
 
-function facts({ Account }, { Name, Client, IsSameClient }) {
-  return el('dl', { class: 'asking' }, el('dt', {}, 'Device'), el('dd', {}, el('bdi', {}, Name)),
-    el('dt', {}, 'IP address'),
-    el('dd', {}, Client.replace(/\/32$/, ''), IsSameClient && el('small', {}, 'Same as this browser')),
-    el('dt', {}, 'Account'), el('dd', {}, Account));
+function facts({ Account, DisplayName }, { Name, Client, IsSameClient }) {
+  return el('dl', { class: 'asking' }, el('dt', {}, t('Device')), el('dd', {}, el('bdi', {}, Name)),
+    el('dt', {}, t('IP address')),
+    el('dd', {}, Client.replace(/\/32$/, ''), IsSameClient && el('small', {}, t('Same as this browser'))),
+    el('dt', {}, t('Account')), el('dd', {}, DisplayName || Account));
 }
 
-function warning({ IsSameClient }, where) {
+function warning({ IsSameClient }, question) {
   return el('p', { class: 'notice' },
-    el('b', {}, IsSameClient
-      ? `Did you start this in your ${where}?`
-      : 'This device has another IP address than your browser.'),
-    'If this link came in a message, cancel: connecting would give its sender your files.');
+    el('b', {}, IsSameClient ? question : t('This device has another IP address than your browser.')),
+    t('If this link came in a message, cancel: connecting would give its sender your files.'));
 }
 
 function outcome(title, text) {
-  return pageCard(title, text, el('a', { class: 'button', href: '#devices' }, 'See your devices'));
+  return pageCard(title, text, el('a', { class: 'button', href: '#devices' }, t('See your devices')));
 }

@@ -1,9 +1,10 @@
 // Lists everybody who has access to a file or folder, and why.
 
 import { el } from '../shared/dom.js';
-import { plural } from '../shared/format.js';
+import { compareNames } from '../shared/format.js';
 import { drive, send } from '../shared/http.js';
 import { faceTile, iconTile } from '../shared/icons.js';
+import { t } from '../shared/language.js';
 import { row } from '../shared/parts.js';
 import { ROLES } from '../shared/roles.js';
 import { allShares, badgeOf, isActive, noteOf, subjectOf, termsOf } from '../shared/shares.js';
@@ -14,9 +15,9 @@ const MEMBERS_UNFOLDED = 6; // the members of a larger group appear on request
 /** The name of a share's row. */
 export function holderOf(share) {
   if (share.Kind === 'everybody') {
-    return account.isDrivePrivate ? 'Everyone who is signed in' : 'Everyone, also without an account';
+    return account.isDrivePrivate ? t('Everyone who is signed in') : t('Everyone, also without an account');
   }
-  return share.Label ? `Link “${share.Label}”` : subjectOf(share);
+  return share.Label ? t('Link “{name}”', { name: share.Label }) : subjectOf(share);
 }
 
 /** Returns the elements of the list for {Space, Path}. `buttonsOf` returns the buttons of a share's row. */
@@ -37,19 +38,20 @@ export async function accessList(target, buttonsOf) {
       about: [[termsOf(share), ...reasonsOf(share, target)].join(' · '), noteOf(share)],
     }, ...buttonsOf(share));
   return [
-    el('h3', {}, 'Who has access'),
+    el('h3', {}, t('Who has access')),
     el('ul', { class: 'rows shares' }, owners, [...own, ...above].map(shareRow)),
     el('p', { class: 'soft' },
-      inside > 0 && `${plural(inside, 'item')} in this folder ${inside === 1 ? 'has' : 'have'} `
-          + 'further shares. ', 'Administrators can open all files.'),
+      inside > 0 && t('{count, plural, one {# item in this folder has further shares.} '
+        + 'other {# items in this folder have further shares.}}', { count: inside }), ' ',
+      t('Administrators can open all files.')),
   ];
 }
 
 const reasonsOf = (share, target) =>
   [
-    share.IsWithGroup && 'all members of this group',
-    share.Kind === 'address' && 'anyone at this network address',
-    !isSame(share, target) && `through the folder “${titleOf(share)}”`,
+    share.IsWithGroup && t('all members of this group'),
+    share.Kind === 'address' && t('anyone at this network address'),
+    !isSame(share, target) && t('through the folder “{name}”', { name: titleOf(share) }),
   ].filter(Boolean);
 
 function tileOf({ Kind, IsWithGroup, WithDisplayName }) {
@@ -63,21 +65,22 @@ function tileOf({ Kind, IsWithGroup, WithDisplayName }) {
 async function ownersOf(name) {
   const { IsGroup, DisplayName } = account.spaces.find(({ Name }) => Name === name);
   if (!IsGroup) {
-    return row({ tile: faceTile(DisplayName), name: `${DisplayName} (you)`, about: 'Owner' });
+    return row({ tile: faceTile(DisplayName), name: t('{name} (you)', { name: DisplayName }), about: t('Owner') });
   }
   const members = (await send('GET', drive(`groups/${encodeURIComponent(name)}/members`)))
     .filter(({ IsDisabled }) => !IsDisabled);
-  const lines = Object.entries(ROLES).reverse().flatMap(([role, [title]]) => {
-    const names = members.filter(({ Role }) => Role === role).map((member) => member.DisplayName)
-      .sort((one, other) => one.localeCompare(other));
-    return names.length > 0
-      ? [el('p', {}, el('b', {}, `${title}${names.length > 1 ? 's' : ''}: `), names.join(', '))]
-      : [];
-  });
+  const rank = ({ Role }) => Object.keys(ROLES).indexOf(Role);
+  const lines = el('div', { class: 'group-members' },
+    members.sort((one, other) => rank(other) - rank(one) || compareNames(one.DisplayName, other.DisplayName))
+      .map((member) =>
+        el('p', {}, faceTile(member.DisplayName), el('b', {}, member.DisplayName), ROLES[member.Role][0])
+      ));
   return row({
     tile: iconTile('people'),
     name: DisplayName,
     about: el('details', { open: members.length <= MEMBERS_UNFOLDED },
-      el('summary', {}, `This group owns it · ${plural(members.length, 'member')}`), lines),
+      el('summary', {},
+        t('This group owns it · {count, plural, one {# member} other {# members}}', { count: members.length })),
+      lines),
   });
 }

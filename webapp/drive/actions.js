@@ -19,7 +19,7 @@ import { isFavourite, mayMark } from './favourites.js';
 import { lockAction } from './locking.js';
 import { isDeclined } from './mounts.js';
 import { programActions } from './office-programs.js';
-import { managesRestricted, mayRestrict, restrict, showMembers, unrestrict } from './restrict.js';
+import { managesRestricted, mayRestrict, restrict, showMembers, topOf, unrestrict } from './restrict.js';
 import { openRewind } from './rewind/dialog.js';
 
 /** @typedef {import('../shared/viewer.js').Action & {shortcut?: string, isMenuOnly?: boolean}} Action */
@@ -104,7 +104,8 @@ function mountActions(items) {
   const mayChange = items.every((item) => mayMove(item) && item.mount.State === 'shown');
   const isManaged = items.length === 1 && managesRestricted(items[0]);
   return offered([[
-    isManaged && { label: t('Change members'), icon: 'people', isMenuOnly: true, run: () => showMembers(items[0]) },
+    isManaged
+    && { label: t('Change members'), icon: 'people', isMenuOnly: true, run: () => showMembers(topOf(items[0]).Space) },
     isManaged
     && { label: t('Open to the whole group again'), icon: 'eye', isMenuOnly: true, run: () => unrestrict(items[0]) },
   ], [

@@ -19,6 +19,7 @@ import { isEncrypted, isReadable } from './crypto/keyring.js';
 import { createTextFile } from './editor/actions.js';
 import { encrypt, openKeys } from './locked.js';
 import { openMenu } from '../shared/menu.js';
+import { showMembers } from './restrict.js';
 import { openRewind } from './rewind/dialog.js';
 import { countOf, grouped } from './trash-groups.js';
 
@@ -121,7 +122,7 @@ function folderButtons(currentView, uploads) {
   return [
     mayShare(folder) && folder.Path !== '' && forFolder(t('Share folder'), 'link', share),
     folder.Path === '' && isOwn(folder) && folder.Space !== account.name
-    && forFolder('Members', 'people', ({ Space }) => location.assign(`../account/#groups/${Space}`)),
+    && forFolder('Members', 'people', ({ Space }) => showMembers(Space)),
     isEncrypted(folder)
     && forFolder(t('Encryption'), 'key',
       (current) =>

@@ -1,17 +1,19 @@
 // The dialogs that share a file or folder, and change a share.
 
 import { el } from '../shared/dom.js';
-import { button, form, iconButton, inputOf, linkField, openDialog, submit } from '../shared/forms.js';
+import { sentence } from '../shared/format.js';
+import { button, form, iconButton, linkField, openDialog, submit } from '../shared/forms.js';
 import { takeOverButton } from '../shared/hand-over.js';
 import { drive, send } from '../shared/http.js';
+import { t } from '../shared/language.js';
+import { peoplePicker } from '../shared/people-picker.js';
 import { qrCode } from '../shared/qr.js';
 import { visitsButton } from '../shared/reads.js';
 import { undoLinkButton } from '../shared/rewind/offers.js';
-import { actionsOf, isActive, nameOf, subjectOf } from '../shared/shares.js';
+import { actionsOf, isActive, nameOf } from '../shared/shares.js';
 import { accessList, holderOf } from './access-list.js';
 import { account } from './account.js';
 import { openMailDialog } from './mail-link.js';
-import { peopleField } from './people-field.js';
 import { NO_RULES, chosenEnd, chosenRights, chosenTerms, endFields, linkFields, noteFields, rightsField,
   withLimitForDownloads } from './share-fields.js';
 
@@ -20,7 +22,7 @@ import { NO_RULES, chosenEnd, chosenRights, chosenTerms, endFields, linkFields, 
  * closed.
  */
 export async function openShareDialog(target) {
-  const dialog = openDialog(`Share “${nameOf(target)}”`);
+  const dialog = openDialog(t('Share “{name}”', { name: nameOf(target) }));
   const rules = await send('GET', drive('shares/rules')).catch(() => NO_RULES); // the server checks them anyway
   const existing = el('div', { class: 'stack', 'aria-live': 'polite' });
   const create = async (values, more) => {
@@ -35,7 +37,7 @@ export async function openShareDialog(target) {
     return share;
   };
   const panels = [linkPanel(target, rules, create), peoplePanel(target, create)];
-  const tabs = ['By link', 'With people'].map((label, index) => button(label, () => choose(index)));
+  const tabs = [t('By link'), t('With people')].map((label, index) => button(label, () => choose(index)));
   const choose = (chosen) => tabs.forEach((tab, index) => {
     tab.setAttribute('aria-pressed', index === chosen);
     panels[index].hidden = index !== chosen;
@@ -44,7 +46,7 @@ export async function openShareDialog(target) {
   dialog.show(rules.MayLink
     ? el('div', { class: 'tabs' }, tabs)
     : el('p', { class: 'soft' },
-      'Your administrator does not allow you to make links. You can share with colleagues.'),
+      t('Your administrator does not allow you to make links. You can share with colleagues.')),
     rules.MayLink && panels[0], panels[1], existing);
   showExisting(existing, target, rules);
   return dialog.closed;
@@ -52,12 +54,13 @@ export async function openShareDialog(target) {
 
 function linkPanel(target, rules, create) {
   const settings = withLimitForDownloads(
-    form([rightsField('Anyone with the link can', target), ...linkFields(rules)], [submit('Create link')],
+    form([rightsField(t('Anyone with the link can'), target), ...linkFields(rules)], [submit(t('Create link'))],
       async (values) => {
         const share = await create(values, { Kind: 'link', ...chosenTerms(values) });
-        show(linkField('Your new link', share.Url, 'primary'), linkCode(share.Url),
-          el('div', { class: 'buttons' }, account.sendsMail && button('Send by e-mail', () => openMailDialog(share)),
-            button('Create another link', () => show(settings))));
+        show(linkField(t('Your new link'), share.Url, 'primary'), linkCode(share.Url),
+          el('div', { class: 'buttons' },
+            account.sendsMail && button(t('Send by e-mail'), () => openMailDialog(share)),
+            button(t('Create another link'), () => show(settings))));
       }),
   );
   const panel = el('div', { class: 'stack' }, settings);
@@ -69,27 +72,33 @@ function linkPanel(target, rules, create) {
 }
 
 function peoplePanel(target, create) {
-  const panel = form([
-    el('div', { class: 'columns' }, peopleField('Person or group', [target.Space]), endFields(NO_RULES)),
-    rightsField('They can', target),
-    noteFields('Add a note'),
-  ], [submit('Share')], async (values) => {
-    await create(values, { Kind: 'account', With: values.name });
-    inputOf(panel, 'name').value = '';
+  const picker = peoplePicker(t('Person or group'), { name: 'name', required: true }, {
+    accepts: ({ Name }) => Name !== target.Space,
   });
-  return panel;
+  return form([
+    el('div', { class: 'columns' }, picker.element, endFields(NO_RULES)),
+    rightsField(t('They can'), target),
+    noteFields(t('Add a note')),
+  ], [submit(t('Share'))], async (values) => {
+    await create(values, { Kind: 'account', With: picker.value() });
+    picker.clear();
+  });
 }
 
 function openEditDialog(share, rules, onSaved) {
   const isLink = share.Kind === 'link';
-  const dialog = openDialog(isLink ? `Edit the link to “${nameOf(share)}”` : `Edit the share of “${nameOf(share)}”`);
+  const name = nameOf(share);
+  const dialog = openDialog(
+    isLink ? t('Edit the link to “{name}”', { name }) : t('Edit the share of “{name}”', { name }),
+  );
   const settings = form([
-    rightsField(`${subjectOf(share)} can`, share, share.Rights),
+    rightsField(isLink ? t('Anyone with the link can') : t('Rights: {name}', { name: holderOf(share) }), share,
+      share.Rights),
     ...isLink
       ? linkFields(rules, share)
-      : [el('div', { class: 'columns' }, endFields(NO_RULES, share)), noteFields('Note', share)],
-    isLink && el('p', { class: 'soft' }, 'The link keeps its address.'),
-  ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
+      : [el('div', { class: 'columns' }, endFields(NO_RULES, share)), noteFields(t('Note'), share)],
+    isLink && el('p', { class: 'soft' }, t('The link keeps its address.')),
+  ], [button(t('Cancel'), dialog.close), submit(t('Save'))], async (values) => {
     await send('PATCH', drive(`shares/${share.Id}`), {
       Rights: chosenRights(values),
       EndsAt: chosenEnd(values),
@@ -102,7 +111,7 @@ function openEditDialog(share, rules, onSaved) {
   dialog.show(isLink ? withLimitForDownloads(settings) : settings);
 }
 
-const linkCode = (url) => qrCode(url, 'QR code of the link', 'Scan to open');
+const linkCode = (url) => qrCode(url, t('QR code of the link'), t('Scan to open'));
 
 /** Lists in `box` who has access to the target. */
 async function showExisting(box, target, rules) {
@@ -111,13 +120,13 @@ async function showExisting(box, target, rules) {
     const name = nameOf(share);
     const hasUrl = share.Url && isActive(share);
     return [
-      hasUrl && iconButton('qr', 'QR code', name, () =>
-        openDialog(`Link to “${name}”`)
-          .show(linkField('Link', share.Url, 'primary'), linkCode(share.Url))),
-      hasUrl && account.sendsMail && iconButton('mail', 'Send by e-mail', name, () => openMailDialog(share)),
+      hasUrl && iconButton('qr', t('QR code'), name, () =>
+        openDialog(t('Link to “{name}”', { name }))
+          .show(linkField(t('noun|Link'), share.Url, 'primary'), linkCode(share.Url))),
+      hasUrl && account.sendsMail && iconButton('mail', t('Send by e-mail'), name, () => openMailDialog(share)),
       share.Kind === 'link' && share.MayChange && share.Rights.includes('read') && visitsButton(share.Id, name),
       share.MayTakeOver && takeOverButton([share], name, reload),
-      share.MayChange && iconButton('pen', 'Edit', holderOf(share), () => openEditDialog(share, rules, reload)),
+      share.MayChange && iconButton('pen', t('Edit'), holderOf(share), () => openEditDialog(share, rules, reload)),
       undoLinkButton(share, name),
       ...actionsOf(share, reload),
     ];
@@ -125,6 +134,8 @@ async function showExisting(box, target, rules) {
   try {
     box.replaceChildren(...await accessList(target, buttonsOf));
   } catch (failure) {
-    box.replaceChildren(el('p', { class: 'error' }, `The existing shares cannot be listed: ${failure.message}`));
+    box.replaceChildren(
+      el('p', { class: 'error' }, t('The existing shares cannot be listed.'), ' ', sentence(failure.message)),
+    );
   }
 }

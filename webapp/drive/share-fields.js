@@ -2,19 +2,20 @@
 // is what administrators demand of links, or NO_RULES. `share` is the share that is being changed, if any.
 
 import { el } from '../shared/dom.js';
-import { plural, until } from '../shared/format.js';
+import { day } from '../shared/format.js';
 import { VERBATIM, endField, endsAt, field, inputOf, option, valuesOf } from '../shared/forms.js';
+import { t } from '../shared/language.js';
 import { isFolder } from '../shared/shares.js';
 
 export const NO_RULES = { LinksNeedPassword: false, MaxLinkDays: null, MayLink: true };
 
-const READ = ['see read', 'See and download'];
-const ADD = ['see read add', 'See, download and add files'];
-const EDIT = ['see read add change delete', 'See, download, add, change and delete'];
-const CHANGE = ['see read change', 'See, download and change'];
-const COLLECT = ['add', 'Only add files', 'They do not see what is in the folder'];
-const CUSTOM = ['custom', 'Custom rights'];
-const RIGHTS = { see: 'See', read: 'Download', add: 'Add', change: 'Change', delete: 'Delete' };
+const READ = ['see read', t('See and download')];
+const ADD = ['see read add', t('See, download and add files')];
+const EDIT = ['see read add change delete', t('See, download, add, change and delete')];
+const CHANGE = ['see read change', t('See, download and change')];
+const COLLECT = ['add', t('Only add files'), t('They do not see what is in the folder')];
+const CUSTOM = ['custom', t('Custom rights')];
+const RIGHTS = { see: t('See'), read: t('Download'), add: t('Add'), change: t('Change'), delete: t('Delete') };
 const ON_DATE = 'date';
 const UNCHANGED = 'unchanged';
 
@@ -49,7 +50,7 @@ export const chosenRights = (values) => (values.rights === CUSTOM[0]
 export function endFields({ MaxLinkDays: most }, share) {
   const days = endField();
   const choices = days.control;
-  const date = field('Last day', {
+  const date = field(t('Last day'), {
     name: 'date',
     type: 'date',
     required: true,
@@ -58,16 +59,18 @@ export function endFields({ MaxLinkDays: most }, share) {
   });
   if (most) {
     [...choices.options].filter(({ value }) => !value || Number(value) >= most).forEach((one) => one.remove());
-    choices.append(el('option', { value: most }, `In ${plural(most, 'day')}`));
+    choices.append(
+      el('option', { value: most }, t('{days, plural, one {In # day} other {In # days}}', { days: most })),
+    );
     choices.value = most;
   }
   if (share?.EndsAt && share.State !== 'ended') {
-    choices.prepend(el('option', { value: UNCHANGED }, until(share.EndsAt).replace('until', 'Still')));
+    choices.prepend(el('option', { value: UNCHANGED }, t('Unchanged ({date})', { date: day(share.EndsAt) })));
     choices.value = UNCHANGED;
   } else if (share?.EndsAt && !most) {
     choices.value = '7';
   }
-  choices.append(el('option', { value: ON_DATE }, 'On a date'));
+  choices.append(el('option', { value: ON_DATE }, t('On a date')));
   const update = () => {
     date.hidden = choices.value !== ON_DATE;
     date.control.disabled = date.hidden;
@@ -92,41 +95,48 @@ export function chosenEnd({ days, date }) {
 export const noteFields = (title, share, ...more) =>
   el('details', { open: Boolean(share?.Note || share?.Label || share?.HidesDownload) }, el('summary', {}, title),
     el('div', { class: 'stack' },
-      el('label', { class: 'labelled' }, 'Note for the recipients',
+      el('label', { class: 'labelled' }, t('Note for the recipients'),
         el('textarea', { name: 'note', rows: 2, maxlength: 1000 }, share?.Note ?? '')), more));
 
 /** The password, end, download limit, note and label of a link. */
 export function linkFields(rules, share) {
   const { HasPassword = false, MaxDownloads, Downloads = 0 } = share ?? {};
   const required = rules.LinksNeedPassword && !HasPassword;
-  const placeholder = HasPassword ? 'Unchanged' : 'None';
-  const demands = [
-    rules.LinksNeedPassword && 'have a password',
-    rules.MaxLinkDays && `end within ${plural(rules.MaxLinkDays, 'day')}`,
-  ].filter(Boolean);
+  const placeholder = HasPassword ? t('Unchanged') : t('password|None');
   return [
     el('div', { class: 'columns' },
-      field(HasPassword ? 'New password' : 'Password', {
+      field(HasPassword ? t('New password') : t('Password'), {
         name: 'password',
         required,
-        placeholder: required ? 'Required' : placeholder,
+        placeholder: required ? t('Required') : placeholder,
         ...VERBATIM,
       }), endFields(rules, share),
-      field('Download limit', {
+      field(t('Download limit'), {
         name: 'limit',
         type: 'number',
         min: Math.max(1, Downloads),
         value: MaxDownloads,
-        placeholder: 'No limit',
+        placeholder: t('No limit'),
       })),
-    HasPassword && !rules.LinksNeedPassword && option('Remove the password', { type: 'checkbox', name: 'open' }),
-    demands.length > 0 && el('p', { class: 'soft' }, `On this drive, links must ${demands.join(' and ')}.`),
-    noteFields('Note and more options', share,
-      field('Label', { name: 'label', maxlength: 255, value: share?.Label },
-        'Tells your links apart. Visitors do not see it.'),
-      option('Hide the download button', { type: 'checkbox', name: 'hide', checked: share?.HidesDownload },
-        'This does not prevent copying: whatever a browser shows, it can also save.')),
+    HasPassword && !rules.LinksNeedPassword && option(t('Remove the password'), { type: 'checkbox', name: 'open' }),
+    (rules.LinksNeedPassword || rules.MaxLinkDays) && el('p', { class: 'soft' }, demandsOf(rules)),
+    noteFields(t('Note and more options'), share,
+      field(t('Label'), { name: 'label', maxlength: 255, value: share?.Label },
+        t('Tells your links apart. Visitors do not see it.')),
+      option(t('Hide the download button'), { type: 'checkbox', name: 'hide', checked: share?.HidesDownload },
+        t('This does not prevent copying: whatever a browser shows, it can also save.'))),
   ].filter(Boolean);
+}
+
+function demandsOf({ LinksNeedPassword, MaxLinkDays: days }) {
+  if (!days) {
+    return t('On this drive, links must have a password.');
+  }
+  return LinksNeedPassword
+    ? t('On this drive, links must have a password and end within {days, plural, one {# day} other {# days}}.', {
+      days,
+    })
+    : t('On this drive, links must end within {days, plural, one {# day} other {# days}}.', { days });
 }
 
 /** The members for linkFields. */

@@ -5,7 +5,9 @@ import { el } from '../../shared/dom.js';
 import { button, confirmAction, field, form, openDialog, submit, VERBATIM } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
+import { t } from '../../shared/language.js';
 import { row } from '../../shared/parts.js';
+import { peoplePicker } from '../../shared/people-picker.js';
 
 const BUCKETS = drive('account/accepted-buckets');
 
@@ -15,25 +17,26 @@ export async function acceptedBuckets(reload) {
   await learnNames(buckets.map(({ Owner }) => Owner));
   return el('section', { class: 'part' },
     el('div', { class: 'head' },
-      el('div', {}, el('h2', {}, 'Buckets of others'),
-        el('p', {}, 'Accept the bucket of a colleague or a group before your S3 programs write to it.')),
-      button('Accept a bucket', () => accept(reload))),
+      el('div', {}, el('h2', {}, t('Buckets of others')),
+        el('p', {}, t('Accept the bucket of a colleague or a group before your S3 programs write to it.'))),
+      button(t('Accept a bucket'), () => accept(reload))),
     el('ul', { class: 'rows' },
       buckets.map(({ Name, Owner }) =>
-        row({ tile: iconTile('bucket'), name: Name, about: `Belongs to ${displayName(Owner)}` },
-          button('Remove', () => remove(Name, reload), '', Name))
+        row({ tile: iconTile('bucket'), name: Name, about: t('Belongs to {name}', { name: displayName(Owner) }) },
+          button(t('Remove'), () => remove(Name, reload), '', Name))
       )));
 }
 
 function accept(reload) {
-  const dialog = openDialog('Accept a bucket');
+  const dialog = openDialog(t('Accept a bucket'));
+  const owner = peoplePicker(t('Owner'), { name: 'owner', required: true });
   dialog.show(
     form([
-      el('p', {}, 'Its owner must allow you to write there, and can read all that you write.'),
-      field('Bucket', { name: 'bucket', required: true, ...VERBATIM }),
-      field('Owner', { name: 'owner', required: true, ...VERBATIM }, 'An account or a group, such as maria.lopez.'),
-    ], [button('Cancel', dialog.close), submit('Accept bucket')], async ({ bucket, owner }) => {
-      await send('POST', BUCKETS, { Name: bucket.trim(), Owner: owner.trim().toLowerCase() });
+      el('p', {}, t('Its owner must allow you to write there, and can read all that you write.')),
+      field(t('Bucket'), { name: 'bucket', required: true, ...VERBATIM }),
+      owner.element,
+    ], [button(t('Cancel'), dialog.close), submit(t('Accept bucket'))], async ({ bucket }) => {
+      await send('POST', BUCKETS, { Name: bucket.trim(), Owner: (await owner.chosen()).Name });
       dialog.close();
       await reload();
     }),
@@ -41,9 +44,9 @@ function accept(reload) {
 }
 
 function remove(name, reload) {
-  confirmAction(`Remove “${name}”?`, 'Your S3 programs stop writing to it. Its files stay.', 'Remove bucket',
-    async () => {
-      await send('DELETE', `${BUCKETS}/${encodeURIComponent(name)}`);
-      await reload();
-    });
+  confirmAction(t('Remove “{name}”?', { name }), t('Your S3 programs stop writing to it. Its files stay.'),
+    t('Remove bucket'), async () => {
+    await send('DELETE', `${BUCKETS}/${encodeURIComponent(name)}`);
+    await reload();
+  });
 }

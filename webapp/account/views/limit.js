@@ -4,11 +4,12 @@ import { displayName } from '../../shared/display-names.js';
 import { el } from '../../shared/dom.js';
 import { field, option, select, VERBATIM } from '../../shared/forms.js';
 import { drive, encodePath, send } from '../../shared/http.js';
+import { t } from '../../shared/language.js';
 
 const ACCESS = {
-  all: ['Read, change and delete'],
-  add: ['Read and add', 'For backups: it cannot overwrite, rename or delete anything.'],
-  read: ['Only read'],
+  all: [t('Read, change and delete')],
+  add: [t('Read and add'), t('For backups: it cannot overwrite, rename or delete anything.')],
+  read: [t('Only read')],
 };
 
 /** Returns the fields `space`, `folder` and `access`. An access key, which `isForS3`, always has one space. */
@@ -16,24 +17,29 @@ export async function limitFields(account, isForS3) {
   const [{ Spaces: all }, { Spaces: encrypted }] = await Promise.all(
     ['account', 'encryption'].map((route) => send('GET', drive(route))),
   );
-  const bucketsOf = (name) => (name === account ? 'One of my buckets' : `The buckets of ${displayName(name)}`);
-  const where = select('Where', 'space', [
-    ['', isForS3 ? 'All my buckets' : 'All files that I can open'],
-    ...all.map(({ Name }) => [Name, isForS3 ? bucketsOf(Name) : `Only in ${titleOf(Name, account)}`]),
+  const bucketsOf = (
+    name,
+  ) => (name === account ? t('One of my buckets') : t('The buckets of {name}', { name: displayName(name) }));
+  const onlyIn = (
+    name,
+  ) => (name === account ? t('Only in My files') : t('Only in {name}', { name: displayName(name) }));
+  const where = select(t('Where'), 'space', [
+    ['', isForS3 ? t('All my buckets') : t('All files that I can open')],
+    ...all.map(({ Name }) => [Name, isForS3 ? bucketsOf(Name) : onlyIn(Name)]),
   ]);
   const suggestions = el('datalist', { id: 'folder-suggestions' });
-  const folder = field(isForS3 ? 'Bucket or folder' : 'Folder (optional)', {
+  const folder = field(isForS3 ? t('Bucket or folder') : t('Folder (optional)'), {
     name: 'folder',
     list: suggestions.id,
     ...VERBATIM,
-  }, 'If you rename, move or delete this folder, the program loses its access.');
+  }, t('If you rename, move or delete this folder, the program loses its access.'));
   const [choice, input] = [where.querySelector('select'), folder.querySelector('input')];
   const suggest = suggester(suggestions);
   const update = () => {
     // the names in an encrypted space must not reach the server
     folder.hidden = input.disabled = choice.value === '' || encrypted.some(({ Name }) => Name === choice.value);
     input.required = isForS3 && choice.value === account;
-    input.placeholder = isForS3 && !input.required ? 'All buckets' : 'backups/laptop';
+    input.placeholder = isForS3 && !input.required ? t('All buckets') : 'backups/laptop';
     if (!input.disabled) {
       suggest(choice.value, pathOf(input.value).replace(/[^/]*$/, ''));
     }
@@ -45,7 +51,7 @@ export async function limitFields(account, isForS3) {
     where,
     folder,
     suggestions,
-    el('fieldset', {}, el('legend', {}, 'What it may do'),
+    el('fieldset', {}, el('legend', {}, t('What it may do')),
       Object.entries(ACCESS).map(([value, [label, hint]]) =>
         option(label, { type: 'radio', name: 'access', value, checked: value === 'all' }, hint)
       )),
@@ -63,7 +69,7 @@ export const limitOf = ({ space, folder = '', access }) => ({
 
 /** Says what a credential of the list may do, and where. */
 export function describeLimit({ Access, Space, Path }, account) {
-  return `${ACCESS[Access][0]}: ${Space === null ? 'all files' : folderName(Space, Path, account)}`;
+  return `${ACCESS[Access][0]} · ${Space === null ? t('All files') : folderName(Space, Path, account)}`;
 }
 
 /** For example "My files › backups › laptop". */
@@ -87,4 +93,4 @@ export function suggester(list) {
 }
 
 export const pathOf = (typed) => typed.replace(/^\/+/, '');
-export const titleOf = (space, account) => (space === account ? 'My files' : displayName(space));
+export const titleOf = (space, account) => (space === account ? t('My files') : displayName(space));

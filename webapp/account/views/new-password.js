@@ -1,9 +1,10 @@
 // What still opens the account after it has got a new password.
 
 import { el } from '../../shared/dom.js';
-import { date, plural } from '../../shared/format.js';
+import { date } from '../../shared/format.js';
 import { confirmAction, form, submit } from '../../shared/forms.js';
 import { send } from '../../shared/http.js';
+import { rich, t } from '../../shared/language.js';
 import { allEntries } from '../../shared/paging.js';
 import { head } from '../../shared/parts.js';
 import { credentialTitle } from '../../shared/review-entries.js';
@@ -11,7 +12,7 @@ import { removeEntries } from '../../shared/review.js';
 import { tickList } from '../../shared/ticks.js';
 import { emailSection } from '../email.js';
 import { factorSection } from '../second-factor.js';
-import { CREDENTIALS } from './revocation.js';
+import { CREDENTIALS, createdText, usedText } from './revocation.js';
 
 /** The URL fragment of this page. */
 export const NEW_PASSWORD = '#security/new-password';
@@ -28,12 +29,13 @@ export async function afterNewPassword(session, reload) {
     ...stores.filter(({ Space, Details }) => Space === session.Account && Details.AllowsSignIn).map(cloudItem),
   ];
   return [
-    head('Your password is changed', 'Your other browsers are signed out. Your devices, keys and links keep working.',
-      el('a', { class: 'button primary', href: '../drive/' }, 'Go to your files')),
-    el('section', { class: 'card stack' }, el('h2', {}, 'Could another person have known your old password?'),
-      el('p', {}, 'Then end what you do not recognize on this page, and ',
-        el('a', { href: '#review' }, 'review your links and shares'), '. Otherwise there is nothing to do.'),
-      items.length > 0 ? endingForm(items, reload) : el('p', { class: 'soft' }, 'You have no devices or keys.')),
+    head(t('Your password is changed'),
+      t('Your other browsers are signed out. Your devices, keys and links keep working.'),
+      el('a', { class: 'button primary', href: '../drive/' }, t('Go to your files'))),
+    el('section', { class: 'card stack' }, el('h2', {}, t('Could another person have known your old password?')),
+      el('p', {}, rich('Then end what you do not recognize on this page, and <a>check your links and shares</a>. '
+        + 'Otherwise there is nothing to do.', { a: (...text) => el('a', { href: '#review' }, text) })),
+      items.length > 0 ? endingForm(items, reload) : el('p', { class: 'soft' }, t('You have no devices or keys.'))),
     factor,
     email,
   ];
@@ -41,30 +43,34 @@ export async function afterNewPassword(session, reload) {
 
 const credentialItem = ({ Id, Kind, Name, IsDevice, CreatedAt, UsedAt }) => ({
   label: credentialTitle(IsDevice ? 'device' : Kind, Name),
-  hints: [`Created ${date(CreatedAt)} · ${UsedAt ? `last used ${date(UsedAt)}` : 'never used'}`],
+  hints: [`${createdText(CreatedAt)} · ${usedText(UsedAt)}`],
   end: () => send('DELETE', `${CREDENTIALS}/${Id}`),
 });
 
 const cloudItem = ({ Id, Name, CreatedAt }) => ({
-  label: `Cloud account “${Name}”`,
-  hints: [`Connected ${date(CreatedAt)} · ending it moves the files there to your other storage`],
+  label: t('Cloud account “{name}”', { name: Name }),
+  hints: [t('Connected {date} · ending it moves the files there to your other storage', { date: date(CreatedAt) })],
   async end() {
     const [failure] = await removeEntries([Id]);
     if (failure) {
-      throw new Error(failure.Detail);
+      throw new Error(t('“{name}” could not be removed.', { name: Name }));
     }
   },
 });
 
 function endingForm(items, reload) {
-  const { element, ticked } = tickList('These open your account without the password', items);
-  return form([element], [submit('End selected', 'danger')], () => {
+  const { element, ticked } = tickList(t('These open your account without the password'), items);
+  return form([element], [submit(t('End selected'), 'danger')], () => {
     const left = ticked();
     if (left.length === 0) {
-      throw new Error('Tick what you want to end.');
+      throw new Error(t('Tick what you want to end.'));
     }
-    confirmAction(`End ${plural(left.length, 'way')} to sign in?`, 'You cannot undo this.', 'End',
-      () => endAll(left).finally(reload));
+    confirmAction(
+      t('{count, plural, one {End # way to sign in?} other {End # ways to sign in?}}', { count: left.length }),
+      t('You cannot undo this.'),
+      t('End'),
+      () => endAll(left).finally(reload),
+    );
   });
 }
 

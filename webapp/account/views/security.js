@@ -5,6 +5,7 @@ import { el } from '../../shared/dom.js';
 import { button, confirmAction, field, form, newPasswordField, openDialog, submit } from '../../shared/forms.js';
 import { drive, withMessages, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
+import { t } from '../../shared/language.js';
 import { head, row } from '../../shared/parts.js';
 import { offerUndo, undoButton } from '../../shared/rewind/offers.js';
 import { LOCKED_OUT, signIn } from '../../shared/session.js';
@@ -14,12 +15,13 @@ import { emailSection } from '../email.js';
 import { factorSection } from '../second-factor.js';
 import { providerSection } from '../sign-on.js';
 import { NEW_PASSWORD, afterNewPassword } from './new-password.js';
+import { usedText } from './revocation.js';
 
 const SESSIONS = drive('account/sessions');
 
 /** @type {import('../main.js').View} */
 export const security = {
-  title: 'Security',
+  title: t('Security'),
   icon: 'lock',
   async build({ session, reload }) {
     if (location.hash === NEW_PASSWORD) {
@@ -33,35 +35,36 @@ export const security = {
     ]);
     sessions.sort((one, other) => other.IsCurrent - one.IsCurrent);
     return [
-      head('Security', `You sign in as ${session.Account}.`),
+      head(t('Security'), t('You sign in as {name}.', { name: session.Account })),
       signOn.OwnProvider
         ? providerSection(signOn)
         : el('section', { class: 'part' },
           el('div', { class: 'head' },
-            el('div', {}, el('h2', {}, 'Password'), el('p', {}, 'A new password signs you out in other browsers.')),
-            button('Change password', () => changePassword(session)))),
+            el('div', {}, el('h2', {}, t('Password')),
+              el('p', {}, t('A new password signs you out in other browsers.'))),
+            button(t('Change password'), () => changePassword(session)))),
       factor,
       email,
       el('section', { class: 'part' },
         el('div', { class: 'head' },
-          el('div', {}, el('h2', {}, 'Where you are signed in'),
-            el('p', {}, 'If you do not recognize one of these, sign it out and change your password.'))),
+          el('div', {}, el('h2', {}, t('Where you are signed in')),
+            el('p', {}, t('If you do not recognize one of these, sign it out and change your password.')))),
         el('ul', { class: 'rows' }, sessions.map((one) => sessionRow(one, reload)))),
     ];
   },
 };
 
 function changePassword(session) {
-  const dialog = openDialog('Change password');
+  const dialog = openDialog(t('Change password'));
   dialog.show(form([
     // for password managers
     el('input', { hidden: true, readonly: true, autocomplete: 'username', value: session.Account }),
-    field('Current password', { name: 'old', type: 'password', required: true, autocomplete: 'current-password' }),
-    newPasswordField('New password'),
-    el('p', { class: 'soft' }, 'If you have a second factor, you then sign in again with the new password.'),
-  ], [button('Cancel', dialog.close), submit('Save password')], async ({ old, password }) => {
+    field(t('Current password'), { name: 'old', type: 'password', required: true, autocomplete: 'current-password' }),
+    newPasswordField(t('New password')),
+    el('p', { class: 'soft' }, t('If you have a second factor, you then sign in again with the new password.')),
+  ], [button(t('Cancel'), dialog.close), submit(t('Save password'))], async ({ old, password }) => {
     await send('PUT', drive('account/password'), { OldPassword: old, Password: password })
-      .catch(withMessages({ 403: 'That is not your current password. Try again.', 429: LOCKED_OUT }));
+      .catch(withMessages({ 403: t('That is not your current password. Try again.'), 429: LOCKED_OUT }));
     // This session has ended too. If the sign-in fails, or needs a code, the page shows its form.
     await signIn(session.Account, password).catch(() => {});
     dialog.close();
@@ -72,12 +75,13 @@ function changePassword(session) {
 function sessionRow({ Id, Client, UserAgent, CreatedAt, UsedAt, IsCurrent }, reload) {
   const name = browserName(UserAgent ?? '');
   const end = () =>
-    confirmAction(`Sign out ${name}?`, 'It must then sign in again.', 'Sign out',
+    confirmAction(t('Sign out {name}?', { name }), t('It must then sign in again.'), t('Sign out'),
       () => send('DELETE', `${SESSIONS}/${Id}`).then(reload).then(() => offerUndo(Id, name)));
   return row({
     tile: iconTile('screen'),
     name,
-    about: `${Client} · since ${date(CreatedAt)} · last used ${date(UsedAt ?? CreatedAt)}`,
+    about: [Client.replace(/\/32$/, ''), t('since {date}', { date: date(CreatedAt) }), usedText(UsedAt ?? CreatedAt)]
+      .join(' · '),
   }, undoButton(Id, name),
-    IsCurrent ? el('span', { class: 'badge good' }, 'This browser') : button('Sign out', end, '', name));
+    IsCurrent ? el('span', { class: 'badge good' }, t('This browser')) : button(t('Sign out'), end, '', name));
 }

@@ -6,6 +6,7 @@ import { bytes, date } from '../../shared/format.js';
 import { button, confirmAction, field, form, openDialog, option, submit } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
+import { t } from '../../shared/language.js';
 import { head, row } from '../../shared/parts.js';
 import { usage } from '../../shared/usage.js';
 import { sharedStores, spaceStorage } from './storage/status.js';
@@ -14,7 +15,7 @@ const UPLOADS = drive('account/uploads');
 
 /** @type {import('../main.js').View} */
 export const storage = {
-  title: 'Storage',
+  title: t('Storage'),
   icon: 'folder',
   async build({ session, reload }) {
     const [{ Spaces: spaces }, uploads, providers] = await Promise.all(
@@ -26,7 +27,7 @@ export const storage = {
       session.IsAdministrator && sharedStores(providers),
     ]);
     return [
-      head('Storage', 'Earlier versions and files in the trash do not count against your limit.'),
+      head(t('Storage'), t('Earlier versions and files in the trash do not count against your limit.')),
       el('div', { class: 'stack' }, cards),
       uploads.length > 0 && unfinished(uploads, reload),
       shared,
@@ -36,35 +37,38 @@ export const storage = {
 
 async function card(space, isManaged, providers, reload) {
   return el('section', { class: 'card space' },
-    el('div', {}, el('h2', {}, titleOf(space)), space.IsGroup && el('span', { class: 'badge' }, 'Group'),
-      el('a', { class: 'button', href: `../drive/#files/${space.Name}/`, 'aria-label': `Open: ${titleOf(space)}` },
-        'Open')),
+    el('div', {}, el('h2', {}, titleOf(space)), space.IsGroup && el('span', { class: 'badge' }, t('Group')),
+      el('a', {
+        class: 'button',
+        href: `../drive/#files/${space.Name}/`,
+        'aria-label': t('Open: {name}', { name: titleOf(space) }),
+      }, t('Open'))),
     usage(space,
       isManaged
         && [
-          button('Keep versions for…', () => editHistory(space, reload), '', titleOf(space)),
-          button('Search in contents…', () => editSearch(space), '', titleOf(space)),
+          button(t('Keep versions for…'), () => editHistory(space, reload), '', titleOf(space)),
+          button(t('Search in contents…'), () => editSearch(space), '', titleOf(space)),
         ]), isManaged && await spaceStorage(space.Name, titleOf(space), providers));
 }
 
 /** The dialog for how long a space keeps versions and its trash. */
-export async function editHistory(space, reload) {
+async function editHistory(space, reload) {
   const url = drive(`account/spaces/${space.Name}`);
   const settings = await send('GET', url);
-  const dialog = openDialog('Versions and trash');
+  const dialog = openDialog(t('Versions and trash'));
   dialog.show(
     form([
-      field('Days to keep', {
+      field(t('Days to keep'), {
         name: 'days',
         type: 'number',
         required: true,
         min: 1,
         max: 365,
         value: settings.HistoryDays,
-      }, 'If you lower this, older versions are deleted at once. You cannot undo that.'),
-      option('Also for S3 programs', { type: 'checkbox', name: 's3', checked: settings.KeepsS3History },
-        'Otherwise, what they overwrite or delete in a bucket that they created is gone at once.'),
-    ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
+      }, t('If you lower this, older versions are deleted at once. You cannot undo that.')),
+      option(t('Also for S3 programs'), { type: 'checkbox', name: 's3', checked: settings.KeepsS3History },
+        t('Otherwise, what they overwrite or delete in a bucket that they created is gone at once.')),
+    ], [button(t('Cancel'), dialog.close), submit(t('Save'))], async (values) => {
       await send('PUT', url, { HistoryDays: Number(values.days), KeepsS3History: 's3' in values });
       dialog.close();
       await reload();
@@ -75,19 +79,19 @@ export async function editHistory(space, reload) {
 async function editSearch(space) {
   const url = drive(`account/spaces/${space.Name}`);
   const { SearchInContents } = await send('GET', url);
-  const dialog = openDialog('Search in contents');
+  const dialog = openDialog(t('Search in contents'));
   dialog.show(
     form([
-      option('Find these files by the words in them', {
+      option(t('Find these files by the words in them'), {
         type: 'checkbox',
         name: 'contents',
         checked: SearchInContents,
       },
-        'The server then keeps their words in plain text. If you turn this off, it deletes them, '
-          + 'and finds only names.'),
+        t('The server then keeps their words in plain text. If you turn this off, it deletes them, '
+          + 'and finds only names.')),
       el('p', { class: 'soft' },
-        'This applies only if an administrator has turned on search in contents, and never to an encrypted space.'),
-    ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
+        t('This applies only if an administrator has turned on search in contents, and never to encrypted files.')),
+    ], [button(t('Cancel'), dialog.close), submit(t('Save'))], async (values) => {
       await send('PUT', url, { SearchInContents: 'contents' in values });
       dialog.close();
     }),
@@ -97,18 +101,24 @@ async function editSearch(space) {
 function unfinished(uploads, reload) {
   return el('section', { class: 'part' },
     el('div', { class: 'head' },
-      el('div', {}, el('h2', {}, 'Unfinished uploads'),
-        el('p', {}, 'A sync app or an S3 program started these. Each is deleted after a day without progress.'))),
+      el('div', {}, el('h2', {}, t('Unfinished uploads')),
+        el('p', {}, t('A sync app or an S3 program started these. Each is deleted after a day without progress.')))),
     el('ul', { class: 'rows' }, uploads.map((upload) => uploadRow(upload, reload))));
 }
 
 function uploadRow({ Id, Space, Path, Size, CreatedAt }, reload) {
   const discard = () =>
-    confirmAction('Discard this upload?',
-      `This frees ${bytes(Size)}. If a program is still sending ${Path}, it has to start again.`, 'Discard upload',
-      () => send('DELETE', `${UPLOADS}/${Id}`).then(reload));
-  const about = `in ${displayName(Space)} · ${bytes(Size)} so far · started ${date(CreatedAt)}`;
-  return row({ tile: iconTile('upload'), name: Path, about }, button('Discard', discard, '', Path));
+    confirmAction(t('Discard this upload?'),
+      t('This frees {size}. If a program is still sending {path}, it has to start again.', {
+        size: bytes(Size),
+        path: Path,
+      }), t('Discard upload'), () => send('DELETE', `${UPLOADS}/${Id}`).then(reload));
+  const about = t('in {place} · {size} so far · started {date}', {
+    place: displayName(Space),
+    size: bytes(Size),
+    date: date(CreatedAt),
+  });
+  return row({ tile: iconTile('upload'), name: Path, about }, button(t('Discard'), discard, '', Path));
 }
 
-const titleOf = (space) => (space.IsGroup ? space.DisplayName : 'My files');
+const titleOf = (space) => (space.IsGroup ? space.DisplayName : t('My files'));

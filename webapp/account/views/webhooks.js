@@ -1,34 +1,36 @@
 // The webhooks of the account's spaces: URLs that get events about files, and how their deliveries go.
 
 import { el } from '../../shared/dom.js';
-import { dayAndTime, plural, sentence } from '../../shared/format.js';
+import { dayAndTime, exactTime, sentence } from '../../shared/format.js';
 import { VERBATIM, button, confirmAction, copyField, doneButton, field, form, openDialog, select,
   submit } from '../../shared/forms.js';
 import { helpLink, helpUrl } from '../../shared/help.js';
 import { drive, send } from '../../shared/http.js';
+import { rich, t } from '../../shared/language.js';
 import { empty, head } from '../../shared/parts.js';
 import { poll } from '../../shared/poll.js';
 import { folderName, pathOf, suggester, titleOf } from './limit.js';
+import { technicalDetail } from './technical-detail.js';
 
 const INTERVAL = 3_000; // ms
 const STATES = {
-  active: ['Active', 'good'],
-  failing: ['Failing', 'bad'],
-  paused: ['Paused', 'warn'],
-  stopped: ['Stopped', 'warn'],
+  active: [t('Active'), 'good'],
+  failing: [t('Failing'), 'bad'],
+  paused: [t('Paused'), 'warn'],
+  stopped: [t('Stopped'), 'warn'],
 };
 const EVENTS = {
-  'created,removed': 'Written and deleted files',
-  created: 'Written files',
-  removed: 'Deleted files',
-  '': 'None yet: S3 will choose',
+  'created,removed': t('Written and deleted files'),
+  created: t('Written files'),
+  removed: t('Deleted files'),
+  '': t('None yet: S3 will choose'),
 };
 
 const urlOf = (space, id) => drive(`webhooks/${space}${id ? `/${id}` : ''}`);
 
 /** @type {import('../main.js').View} */
 export const webhooks = {
-  title: 'Webhooks',
+  title: t('Webhooks'),
   icon: 'globe',
   async build({ session: { Account: account, IsAdministrator } }) {
     const [{ Spaces: all }, { Spaces: encrypted }] = await Promise.all(
@@ -49,18 +51,20 @@ export const webhooks = {
     const failure = el('p', { class: 'notice', role: 'alert', hidden: true });
     const stop = poll(refresh, INTERVAL, (error) => {
       failure.hidden = error === null;
-      failure.textContent = error && `This page is not up to date. ${sentence(error.message)}`;
+      failure.textContent = error && `${t('This page is not up to date.')} ${sentence(error.message)}`;
       if (!list.isConnected) {
         stop();
       }
     });
     const usable = spaces.filter((space) => !encrypted.some(({ Name }) => Name === space));
     return [
-      head('Webhooks', [
-        'Tell a program when files in a folder change. ',
-        !mayAdd && 'To add one, ask an administrator. ',
-        el('a', { href: helpUrl('docs/use/webhooks.html') }, 'How it works'),
-      ], mayAdd && usable.length > 0 && button('New webhook', () => create(usable, account, refresh), 'primary')),
+      head(t('Webhooks'), [
+        t('Tell a program when files in a folder change.'),
+        ' ',
+        !mayAdd && t('To add one, ask an administrator.'),
+        ' ',
+        el('a', { href: helpUrl('docs/use/webhooks.html') }, t('How it works')),
+      ], mayAdd && usable.length > 0 && button(t('New webhook'), () => create(usable, account, refresh), 'primary')),
       failure,
       list,
     ];
@@ -73,7 +77,9 @@ function showCards(list, all, page) {
   const focused = buttons().indexOf(document.activeElement);
   list.replaceChildren(...all.length > 0
     ? all.map((webhook) => card(webhook, page))
-    : [empty('globe', 'No webhooks', 'A webhook sends a signed message for each new, changed or deleted file.')]);
+    : [
+      empty('globe', t('No webhooks'), t('A webhook sends a signed message for each new, changed or deleted file.')),
+    ]);
   buttons()[focused]?.focus({ preventScroll: true });
 }
 
@@ -84,75 +90,92 @@ function card(webhook, { account, refresh }) {
   const act = (label, method, address, body) =>
     button(label, () =>
       send(method, address, body).then(refresh)
-        .catch(({ message }) => openDialog('Not changed').show(el('p', {}, sentence(message)))), '', name);
+        .catch(({ message }) => openDialog(t('Not changed')).show(el('p', {}, sentence(message)))), '', name);
   const remove = () =>
-    confirmAction('Delete this webhook?',
-      `${new URL(Url).host} gets no more events, not even those that are waiting. You cannot undo this.`,
-      'Delete webhook', () => send('DELETE', url).then(refresh));
-  const facts = {
-    'Sends to': Url,
-    Events: Filters.map(describeFilter).join('\n') || EVENTS[''],
-    'Why it stopped': State === 'stopped' && 'The person who added it may no longer share these files.',
-    'Last delivery': DeliveredAt ? capital(dayAndTime(DeliveredAt)) : 'None yet',
-    Waiting: waiting(webhook, titleOf(Space, account)),
-    'Last error': lastError(webhook),
-    'Missed events': MissedAt && `The receiver was told ${when(MissedAt)} to list the files again.`,
-    'ARN for S3': /^[^/]+\/$/.test(Path) && Space === account && Arn,
-  };
+    confirmAction(t('Delete this webhook?'),
+      t('{host} gets no more events, not even those that are waiting. You cannot undo this.', {
+        host: new URL(Url).host,
+      }), t('Delete webhook'), () => send('DELETE', url).then(refresh));
+  const facts = [
+    [t('Sends to'), Url],
+    [t('Events'), Filters.map(describeFilter).join('\n') || EVENTS['']],
+    [t('Why it stopped'), State === 'stopped' && t('The person who added it may no longer share these files.')],
+    [t('Last delivery'), DeliveredAt ? exactTime(DeliveredAt) : t('None yet')],
+    [t('events|Waiting'), waiting(webhook, titleOf(Space, account))],
+    [t('Last error'), lastError(webhook)],
+    [
+      t('Missed events'),
+      MissedAt && t('The receiver was told to list the files again ({time}).', { time: dayAndTime(MissedAt) }),
+    ],
+    [t('ARN for S3'), /^[^/]+\/$/.test(Path) && Space === account && Arn],
+  ];
   return el('section', { class: 'card webhook', 'data-state': State },
     el('div', {}, el('h2', {}, name), el('span', { class: `badge ${STATES[State][1]}` }, STATES[State][0])),
-    el('dl', {}, Object.entries(facts).filter(([, value]) => value)
+    el('dl', {}, facts.filter(([, value]) => value)
       .flatMap(([term, value]) => [el('dt', {}, term), el('dd', {}, value)])),
     el('div', { class: 'buttons' },
       State === 'stopped'
-        ? act('Take over', 'PATCH', url, { IsPaused: false })
+        ? act(t('Take over'), 'PATCH', url, { IsPaused: false })
         : [
-          button('Send a test', () => test(url), '', name),
-          act(State === 'paused' ? 'Resume' : 'Pause', 'PATCH', url, { IsPaused: State !== 'paused' }),
-        ], State === 'failing' && act('Retry now', 'POST', `${url}/retry`), button('Delete', remove, 'danger', name)));
+          button(t('Send a test'), () => test(url), '', name),
+          act(State === 'paused' ? t('Resume') : t('Pause'), 'PATCH', url, { IsPaused: State !== 'paused' }),
+        ], State === 'failing' && act(t('Retry now'), 'POST', `${url}/retry`),
+      button(t('Delete'), remove, 'danger', name)));
 }
 
-const capital = (text) => text.charAt(0).toUpperCase() + text.slice(1);
-const when = (at) => dayAndTime(at).replace(/^(?=\d)/, 'on ');
-
 function describeFilter({ Events, Prefix, Suffix }) {
-  const parts = [Prefix && `begins with “${Prefix}”`, Suffix && `ends with “${Suffix}”`].filter(Boolean);
-  return EVENTS[Events.join()] + (parts.length > 0 ? ` whose path ${parts.join(' and ')}` : '');
+  return [
+    EVENTS[Events.join()],
+    Prefix && t('path begins with “{text}”', { text: Prefix }),
+    Suffix && t('path ends with “{text}”', { text: Suffix }),
+  ].filter(Boolean).join(' · ');
 }
 
 /** The count includes the changes of other folders, which cause no event. */
-function waiting({ Behind, BehindSince }, place) {
-  return Behind > 0 ? `${plural(Behind, 'change')} in ${place}, since ${dayAndTime(BehindSince)}` : 'Nothing';
+function waiting({ Behind: count, BehindSince }, place) {
+  return count > 0
+    ? t('{count, plural, one {# change} other {# changes}} in {place}, since {time}', {
+      count,
+      place,
+      time: dayAndTime(BehindSince),
+    })
+    : t('Nothing');
 }
 
-function lastError({ State, Error: reason, FailedAt, Failures, RetryAt }) {
+function lastError({ State, Error: reason, FailedAt, Failures: count, RetryAt }) {
+  const isFailing = State === 'failing';
   return reason
     && [
-      el('span', { class: State === 'failing' ? 'error' : 'soft' }, `${reason}, ${when(FailedAt)}.`),
-      State === 'failing'
-      && `\n${plural(Failures, 'failed attempt')}. The next is ${RetryAt ? when(RetryAt) : 'now'}.`,
+      el('span', { class: isFailing ? 'error' : 'soft' },
+        t('A message was not delivered ({time}).', { time: dayAndTime(FailedAt) })),
+      technicalDetail(reason),
+      isFailing && t('{count, plural, one {# failed attempt.} other {# failed attempts.}}', { count }),
+      ' ',
+      isFailing
+      && (RetryAt ? t('Next attempt: {time}.', { time: dayAndTime(RetryAt) }) : t('The next attempt is due now.')),
     ];
 }
 
 async function test(url) {
-  const dialog = openDialog('Test message');
-  dialog.show(el('p', {}, 'Waiting for the receiver…'));
-  const { Error: reason } = await send('POST', `${url}/test`).catch(({ message }) => ({ Error: message }));
-  dialog.show(
-    el('p', { class: reason ? 'error' : '', role: 'alert' },
-      reason ? `Not delivered: ${reason}.` : 'The receiver has accepted the test message.'),
-    doneButton(dialog),
+  const dialog = openDialog(t('Test message'));
+  dialog.show(el('p', {}, t('Waiting for the receiver…')));
+  const outcome = await send('POST', `${url}/test`).then(
+    ({ Error: reason }) => (reason
+      ? el('p', { class: 'error', role: 'alert' }, t('The test message was not delivered.'), technicalDetail(reason))
+      : el('p', { role: 'alert' }, t('The receiver has accepted the test message.'))),
+    ({ message }) => el('p', { class: 'error', role: 'alert' }, sentence(message)),
   );
+  dialog.show(outcome, doneButton(dialog));
 }
 
 function create(spaces, account, refresh) {
-  const dialog = openDialog('New webhook');
-  const where = select('Where', 'space', spaces.map((space) => [space, titleOf(space, account)]));
+  const dialog = openDialog(t('New webhook'));
+  const where = select(t('Where'), 'space', spaces.map((space) => [space, titleOf(space, account)]));
   const suggestions = el('datalist', { id: 'folder-suggestions' });
-  const folder = field('Folder or bucket', {
+  const folder = field(t('Folder or bucket'), {
     name: 'folder',
     list: suggestions.id,
-    placeholder: 'All folders',
+    placeholder: t('All folders'),
     ...VERBATIM,
   });
   const suggest = suggester(suggestions);
@@ -161,20 +184,20 @@ function create(spaces, account, refresh) {
   update();
   dialog.show(
     form([
-      field('URL of the receiver', {
+      field(t('URL of the receiver'), {
         name: 'url',
         type: 'url',
         required: true,
         maxlength: 2000,
         placeholder: 'https://example.org/hook',
         ...VERBATIM,
-      }, 'It learns the names and sizes of the files.'),
+      }, t('It learns the names and sizes of the files.')),
       el('div', { class: 'columns' }, where, folder),
       suggestions,
-      select('Events', 'events', Object.entries(EVENTS)),
-      el('div', { class: 'columns' }, field('Path begins with (optional)', { name: 'prefix', ...VERBATIM }),
-        field('Path ends with (optional)', { name: 'suffix', placeholder: '.jpg', ...VERBATIM })),
-    ], [button('Cancel', dialog.close), submit('Create webhook')], async (values) => {
+      select(t('Events'), 'events', Object.entries(EVENTS)),
+      el('div', { class: 'columns' }, field(t('Path begins with (optional)'), { name: 'prefix', ...VERBATIM }),
+        field(t('Path ends with (optional)'), { name: 'suffix', placeholder: '.jpg', ...VERBATIM })),
+    ], [button(t('Cancel'), dialog.close), submit(t('Create webhook'))], async (values) => {
       const filter = { Events: values.events.split(','), Prefix: values.prefix, Suffix: values.suffix };
       const { Secret: secret } = await send('POST', urlOf(values.space), {
         Path: pathOf(values.folder),
@@ -182,9 +205,11 @@ function create(spaces, account, refresh) {
         Filters: values.events ? [filter] : [],
       });
       dialog.show(
-        el('p', {}, 'Copy the secret now: it is not shown again. The receiver needs it to ',
-          helpLink('docs/use/webhooks.html#verify-a-message', 'verify the messages'), '.'),
-        copyField('Secret', secret, 'primary'),
+        el('p', {},
+          rich('Copy the secret now: it is not shown again. The receiver needs it to <a>verify the messages</a>.', {
+            a: (...text) => helpLink('docs/use/webhooks.html#verify-a-message', text.join('')),
+          })),
+        copyField(t('Secret'), secret, 'primary'),
         doneButton(dialog),
       );
       await refresh();

@@ -35,7 +35,7 @@ export const people = {
           class: 'button small',
           type: 'button',
           'aria-label': `Edit ${one.Name}`,
-          click: () => tools.attempt(() => edit(one, accounts, tools)),
+          click: () => tools.attempt(() => edit(one, tools)),
         }, 'Edit'),
     };
     const lists = el('div', { class: 'wide-names' });
@@ -72,8 +72,7 @@ export const people = {
     view.replaceChildren(
       el('div', { class: 'head' }, el('h1', {}, 'People'),
         el('div', { class: 'row' },
-          el('button', { class: 'button', type: 'button', click: () => createGroup(accounts, groups, tools) },
-            'New group'),
+          el('button', { class: 'button', type: 'button', click: () => createGroup(groups, tools) }, 'New group'),
           el('button', { class: 'button', type: 'button', click: () => tools.attempt(() => inviteMany(tools)) },
             'Invite several'),
           el('button', { class: 'button primary', type: 'button', click: () => tools.attempt(() => invite(tools)) },

@@ -1,9 +1,10 @@
 // The filters above the results of a search, and the button below them.
 
+import { shortName } from '../../shared/display-names.js';
 import { el, replaceIfChanged } from '../../shared/dom.js';
 import { button, form, openDialog, submit } from '../../shared/forms.js';
 import { t } from '../../shared/language.js';
-import { peopleField } from '../people-field.js';
+import { peoplePicker } from '../../shared/people-picker.js';
 import { FILTERS } from './choices.js';
 import { currentQuery, hasFilters, queryHash } from './query.js';
 
@@ -50,11 +51,9 @@ const setFilter = (name, value) => location.replace(queryHash({ ...currentQuery(
 function askPerson() {
   showFilters(currentQuery()); // the menu shows its old choice if the user cancels
   const dialog = openDialog(t('Last changed by'));
-  const person = peopleField(t('Person'), []);
-  person.classList.add('person-filter');
-  person.querySelector('input').placeholder = t('Name');
-  dialog.show(form([person], [button(t('Cancel'), dialog.close), submit(t('Show files'))], ({ name }) => {
+  const person = peoplePicker(t('Person'), { name: 'name', required: true }, { accepts: ({ IsGroup }) => !IsGroup });
+  dialog.show(form([person.element], [button(t('Cancel'), dialog.close), submit(t('Show files'))], () => {
     dialog.close();
-    setFilter('by', name.trim().toLowerCase());
+    setFilter('by', shortName(person.value()).toLowerCase());
   }));
 }

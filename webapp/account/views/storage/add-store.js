@@ -8,44 +8,49 @@ import { VERBATIM, button, doneButton, field, form, openDialog, submit } from '.
 import { helpLink } from '../../../shared/help.js';
 import { drive, send } from '../../../shared/http.js';
 import { icon, iconTile } from '../../../shared/icons.js';
+import { t } from '../../../shared/language.js';
 import { requireRecentSignIn } from '../../../shared/session.js';
 import { rememberPlace, returnAddress } from '../../provider-trip.js';
 
 const ROOT = new URL('../../../', import.meta.url).href;
 const CLOUDS = drive('storage/clouds');
-const SIGN_IN_HINT = 'A cloud account that you connect for your own files can also sign you in, until you remove '
-  + 'it here.';
-const NO_PORT = 'This drive accepts no computers yet. Its operator must first open a port for them, with the setting '
-  + 'APIDRIVE_MEMBER_TLS_PORT, and restart the server.';
+const SIGN_IN_HINT = t('A cloud account that you connect for your own files can also sign you in, until you remove '
+  + 'it here.');
+const NO_PORT = t(
+  'This drive accepts no computers yet. Its operator must first open a port for them, with the setting '
+    + 'APIDRIVE_MEMBER_TLS_PORT, and restart the server.',
+);
 const text = (label, name, attributes = {}) => field(label, { name, required: true, ...VERBATIM, ...attributes });
 const secret = (label, name) => text(label, name, { type: 'password', autocomplete: 'new-password' });
 const columns = (...fields) => el('div', { class: 'columns' }, fields);
 const KINDS = {
   s3: {
-    example: 'My bucket',
+    example: t('My bucket'),
     address: () => [
-      text('Endpoint', 'Url', { type: 'url', placeholder: 'https://s3.eu-west-1.amazonaws.com' }),
-      columns(text('Bucket', 'Bucket'),
-        text('Region (optional)', 'Region', { required: false, placeholder: 'us-east-1' })),
+      text(t('Endpoint'), 'Url', { type: 'url', placeholder: 'https://s3.eu-west-1.amazonaws.com' }),
+      columns(text(t('Bucket'), 'Bucket'),
+        text(t('Region (optional)'), 'Region', { required: false, placeholder: 'us-east-1' })),
     ],
-    credentials: () => columns(text('Key ID', 'AccessKey'), secret('Secret key', 'SecretKey')),
+    credentials: () => columns(text(t('Key ID'), 'AccessKey'), secret(t('Secret key'), 'SecretKey')),
   },
   webdav: {
-    example: 'My NAS',
-    address: () => [text('Address of a folder', 'Url', { type: 'url', placeholder: 'https://nas.example.org/dav' })],
-    credentials: () => columns(text('User name', 'User'), secret('Password', 'Password')),
+    example: t('My NAS'),
+    address: () => [
+      text(t('Address of a folder'), 'Url', { type: 'url', placeholder: 'https://nas.example.org/dav' }),
+    ],
+    credentials: () => columns(text(t('User name'), 'User'), secret(t('Password'), 'Password')),
   },
 };
 
 export function addStore({ scope, providers, refresh }) {
-  const dialog = openDialog(scope.IsShared ? 'Add shared storage' : 'Add storage');
+  const dialog = openDialog(scope.IsShared ? t('Add shared storage') : t('Add storage'));
   const addCloud = (kind) =>
     dialog.show(
       form([
-        text('Name in this list', 'Name', { maxlength: 64, placeholder: KINDS[kind].example }),
+        text(t('Name in this list'), 'Name', { maxlength: 64, placeholder: KINDS[kind].example }),
         ...KINDS[kind].address(),
         KINDS[kind].credentials(),
-      ], [button('Back', choose), submit('Test and add')], async (values) => {
+      ], [button(t('Back'), choose), submit(t('Test and add'))], async (values) => {
         await send('POST', CLOUDS, { ...scope, ...values, Kind: kind, Region: values.Region || undefined });
         dialog.close();
         await refresh();
@@ -54,13 +59,13 @@ export function addStore({ scope, providers, refresh }) {
   const addAccount = (provider) =>
     requireRecentSignIn().then(() => connect(provider, scope),
       ({ message }) =>
-        dialog.show(el('p', {}, sentence(message)), el('div', { class: 'buttons' }, button('Back', choose))));
+        dialog.show(el('p', {}, sentence(message)), el('div', { class: 'buttons' }, button(t('Back'), choose))));
   function choose() {
-    dialog.show(el('p', {}, 'Storage that you add gets only encrypted data, without file names.'),
+    dialog.show(el('p', {}, t('Storage that you add gets only encrypted data, without file names.')),
       el('div', { class: 'kinds' },
-        choice('screen', 'A computer', async () => dialog.show(...await computer(scope, choose))),
-        choice('bucket', 'An S3 bucket', () => addCloud('s3')),
-        choice('globe', 'A WebDAV server', () => addCloud('webdav')),
+        choice('screen', t('A computer'), async () => dialog.show(...await computer(scope, choose))),
+        choice('bucket', t('An S3 bucket'), () => addCloud('s3')),
+        choice('globe', t('A WebDAV server'), () => addCloud('webdav')),
         providers.map((provider) => choice('cloud', provider.Name, () => addAccount(provider)))),
       ...providers.length > 0 && !scope.IsShared ? [el('p', {}, SIGN_IN_HINT)] : []);
   }
@@ -75,13 +80,14 @@ export function reconnect({ Id, Kind, Name }, { scope, providers, refresh }) {
     connect(providers.find((one) => one.Kind === Kind), scope);
     return;
   }
-  const dialog = openDialog(`Sign in to “${Name}” again`);
+  const dialog = openDialog(t('Sign in to “{name}” again', { name: Name }));
   dialog.show(
-    form([KINDS[Kind].credentials()], [button('Cancel', dialog.close), submit('Test and save')], async (values) => {
-      await send('PUT', `${CLOUDS}/${Id}/credentials`, { ...scope, ...values });
-      dialog.show(el('p', {}, 'That works. The list shows it within a minute.'), doneButton(dialog));
-      await refresh();
-    }),
+    form([KINDS[Kind].credentials()], [button(t('Cancel'), dialog.close), submit(t('Test and save'))],
+      async (values) => {
+        await send('PUT', `${CLOUDS}/${Id}/credentials`, { ...scope, ...values });
+        dialog.show(el('p', {}, t('That works. The list shows it within a minute.')), doneButton(dialog));
+        await refresh();
+      }),
   );
 }
 
@@ -98,11 +104,11 @@ function connect({ Url }, { Space, IsShared }) {
 
 /** The commands that add a computer, or why they would fail. */
 async function computer({ Space, IsShared }, back) {
-  const guide = el('p', {}, helpLink('docs/administer/desktops.html', 'More about lending disk space'));
+  const guide = el('p', {}, helpLink('docs/administer/desktops.html', t('More about lending disk space')));
   const obstacle = await send('GET', drive('storage/members'))
     .then(({ IsPortOpen }) => !IsPortOpen && NO_PORT, (failure) => sentence(failure.message));
   if (obstacle) {
-    return [el('p', {}, obstacle), guide, el('div', { class: 'buttons' }, button('Back', back))];
+    return [el('p', {}, obstacle), guide, el('div', { class: 'buttons' }, button(t('Back'), back))];
   }
   const commands = [
     `apidrive login ${ROOT.replace(/\/$/, '')}`,
@@ -110,10 +116,10 @@ async function computer({ Space, IsShared }, back) {
   ];
   const copy = ({ currentTarget }) => copyWithFeedback(currentTarget, commands.join(' && '));
   return [
-    el('p', {}, 'Run these commands on the computer, with the size and folder that you want to lend. Both ask for '
-      + 'your password. The computer appears in the list, and stores files for as long as the second command runs.'),
+    el('p', {}, t('Run these commands on the computer, with the size and folder that you want to lend. Both ask for '
+      + 'your password. The computer appears in the list, and stores files for as long as the second command runs.')),
     el('pre', { class: 'commands' }, commands.map((command) => el('span', {}, command))),
     guide,
-    el('div', { class: 'buttons' }, button('Back', back), button('Copy commands', copy, 'primary')),
+    el('div', { class: 'buttons' }, button(t('Back'), back), button(t('Copy commands'), copy, 'primary')),
   ];
 }

@@ -1,18 +1,19 @@
 // The dialog in which a person chooses where a space stores its files, and how many losses they survive.
 
+import { PLACES, survival } from './summary.js';
 import { el, find } from '../../../shared/dom.js';
-import { count, plural } from '../../../shared/format.js';
 import { button, field, form, openDialog, option, submit, valuesOf } from '../../../shared/forms.js';
 import { send } from '../../../shared/http.js';
+import { t } from '../../../shared/language.js';
 
 const OBJECT_STORE = 'object_store';
 const isExternal = (kind) => !['server', OBJECT_STORE].includes(kind);
 const LOCATIONS = {
-  [OBJECT_STORE]: { label: 'In the object store of this drive', includes: (kind) => kind === OBJECT_STORE },
-  servers: { label: 'On the servers of this drive', noun: 'server', includes: (kind) => kind === 'server' },
-  members: { label: 'On my computers', noun: 'computer', includes: (kind) => kind === 'member' },
-  clouds: { label: 'In my cloud storage', noun: 'cloud', includes: (kind) => isExternal(kind) && kind !== 'member' },
-  external: { label: 'On my computers and in my cloud storage', noun: 'place', includes: isExternal },
+  [OBJECT_STORE]: { label: t('In this drive’s storage for large files'), includes: (kind) => kind === OBJECT_STORE },
+  servers: { label: t('On the servers of this drive'), includes: (kind) => kind === 'server' },
+  members: { label: t('On my computers'), includes: (kind) => kind === 'member' },
+  clouds: { label: t('In my cloud storage'), includes: (kind) => isExternal(kind) && kind !== 'member' },
+  external: { label: t('On my computers and in my cloud storage'), includes: isExternal },
 };
 const MAX_DATA = 16;
 const MAX_PARITY = 7;
@@ -24,23 +25,23 @@ export const usableStores = (stores, location) =>
     .length;
 
 export function choosePolicy({ Policy: policy, Stores: stores }, url, refresh) {
-  const dialog = openDialog('Choose where files go');
+  const dialog = openDialog(t('Choose where files go'));
   const isCoded = policy.DataPieces > 1;
   const locations = Object.entries(LOCATIONS)
     .filter(([value]) => value !== OBJECT_STORE || usableStores(stores, value) > 0);
   const hasCopies = !isCoded && policy.Location !== OBJECT_STORE;
   const copies = el('div', { class: 'columns' },
-    number('Copies', 'copies', hasCopies ? policy.ParityPieces + 1 : 3, 1, MAX_PARITY + 1));
+    number(t('Copies'), 'copies', hasCopies ? policy.ParityPieces + 1 : 3, 1, MAX_PARITY + 1));
   const pieces = el('div', { class: 'columns' },
-    number('Pieces', 'data', isCoded ? policy.DataPieces : 4, 2, MAX_DATA),
-    number('Spare pieces', 'parity', isCoded ? policy.ParityPieces : 2, 0, MAX_PARITY));
-  const how = el('fieldset', {}, el('legend', {}, 'How'),
-    option('Whole copies', { type: 'radio', name: 'how', value: 'copies', checked: !isCoded }),
-    option('Pieces with spares', { type: 'radio', name: 'how', value: 'pieces', checked: isCoded },
-      'Erasure coding: as safe in less space, but needs more places'));
+    number(t('Pieces'), 'data', isCoded ? policy.DataPieces : 4, 2, MAX_DATA),
+    number(t('Spare pieces'), 'parity', isCoded ? policy.ParityPieces : 2, 0, MAX_PARITY));
+  const how = el('fieldset', {}, el('legend', {}, t('How')),
+    option(t('Whole copies'), { type: 'radio', name: 'how', value: 'copies', checked: !isCoded }),
+    option(t('Pieces with spares'), { type: 'radio', name: 'how', value: 'pieces', checked: isCoded },
+      t('Erasure coding: as safe with less storage, but needs more places')));
   const outcome = el('div', { class: 'outcome', role: 'status' });
   const element = form([
-    el('fieldset', {}, el('legend', {}, 'Where'), locations.map(([value, { label }]) =>
+    el('fieldset', {}, el('legend', {}, t('Where')), locations.map(([value, { label }]) =>
       option(
         label,
         { type: 'radio', name: 'location', value, checked: value === policy.Location },
@@ -51,7 +52,7 @@ export function choosePolicy({ Policy: policy, Stores: stores }, url, refresh) {
     copies,
     pieces,
     outcome,
-  ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
+  ], [button(t('Cancel'), dialog.close), submit(t('Save'))], async (values) => {
     const layout = layoutOf(values);
     const isSame = Object.keys(layout).every((name) => layout[name] === policy[name]);
     await send('PUT', url, isSame ? policy : layout); // keeps a size and age that were set on the command line
@@ -74,9 +75,9 @@ export function choosePolicy({ Policy: policy, Stores: stores }, url, refresh) {
 
 function hintOf(location, usable) {
   if (location === OBJECT_STORE) {
-    return 'The choice of your administrator';
+    return t('The choice of your administrator');
   }
-  return usable > 0 ? plural(usable, LOCATIONS[location].noun) : 'None added yet';
+  return usable > 0 ? PLACES[location].counted(usable) : t('None added yet');
 }
 
 const number = (label, name, value, min, max) =>
@@ -100,30 +101,28 @@ const layoutOf = ({ location, how, copies = '1', data, parity }) => ({
 /** Says what a layout costs, which losses it survives, and whether there are enough stores for it. */
 function explain({ Location: location, DataPieces: data, ParityPieces: parity }, stores) {
   if (location === OBJECT_STORE) {
-    return [el('p', {}, 'Files of 1 MiB or more are as safe as that store. Smaller ones stay on the servers.')];
+    return [el('p', {}, t('Files of 1 MiB or more are as safe as that storage. Smaller ones stay on the servers.'))];
   }
-  const { noun } = LOCATIONS[location];
   const usable = usableStores(stores, location);
   const isChunks = location === 'servers' && data === 1; // a network with too few servers keeps a copy on each
   const spare = isChunks ? Math.min(parity, Math.max(1, usable) - 1) : parity;
   return [
-    el('p', {}, el('b', {}, `10 GB of files take ${count(Math.round(100 * (data + spare) / data) / 10)} GB. `),
-      spare === 0
-        ? `Losing one ${noun} loses files.`
-        : `They survive the loss of any ${spare === 1 ? `one ${noun}` : plural(spare, noun)}.`),
+    el('p', {},
+      el('b', {}, t('10 GB of files take {size} GB.', { size: Math.round(100 * (data + spare) / data) / 10 })), ' ',
+      survival(location, spare)),
     usable < data + parity
     && el('p', { class: isChunks ? null : 'error' },
-      `This needs ${plural(data + parity, noun)}, and there ${usable === 1 ? 'is' : 'are'} ${usable || 'none'}.`,
-      isChunks && ' The other copies follow when servers are added.'),
+      t('Needed: {needed}. Available: {count}.', { needed: PLACES[location].counted(data + parity), count: usable }),
+      ' ', isChunks && t('The other copies follow when servers are added.')),
     el('small', {}, howFilesMove(location, isChunks)),
   ].filter(Boolean);
 }
 
 function howFilesMove(location, isChunks) {
   if (location !== 'servers') {
-    return 'Uploads arrive on the servers, and move on from there. They are encrypted before they leave.';
+    return t('Uploads arrive on the servers, and move on from there. They are encrypted before they leave.');
   }
   return isChunks
-    ? 'Files that are on the servers already keep the copies they have.'
-    : 'New files are kept as copies at first, usually for a day.';
+    ? t('Files that are on the servers already keep the copies they have.')
+    : t('New files are kept as copies at first, usually for a day.');
 }

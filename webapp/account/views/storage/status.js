@@ -1,21 +1,24 @@
 // Where the files of a space are and whether they are safe, and the stores that all spaces share.
 
+import { technicalDetail } from '../technical-detail.js';
 import { el } from '../../../shared/dom.js';
-import { lifetime, plural, portion, sentence } from '../../../shared/format.js';
+import { lifetime, portion, sentence } from '../../../shared/format.js';
 import { button } from '../../../shared/forms.js';
 import { drive, send } from '../../../shared/http.js';
+import { t } from '../../../shared/language.js';
 import { addStore } from './add-store.js';
 import { choosePolicy } from './policy.js';
 import { storeList } from './stores.js';
+import { summaryOf } from './summary.js';
 
 const INTERVAL = 3_000; // ms
 const PAUSE_FACTOR = 10; // an answer that takes one second is followed by a pause of ten
 const STATES = {
-  safe: ['good', 'Safe'],
-  unknown: ['', 'Not checked yet'],
-  unprotected: ['', 'No spare copy'],
-  degraded: ['warn', 'At risk'],
-  unreadable: ['bad', 'Unreadable'],
+  safe: ['good', t('Safe')],
+  unknown: ['', t('Not checked yet')],
+  unprotected: ['', t('No spare copy')],
+  degraded: ['warn', t('At risk')],
+  unreadable: ['bad', t('Unreadable')],
 };
 
 /** Returns the part of a space's card that shows its storage. `title` names the space for screen readers. */
@@ -25,17 +28,21 @@ export function spaceStorage(space, title, providers) {
   const owner = { scope: { Space: space }, providers, url: `${url}/stores` };
   return live(url, 'placement', (status, refresh) => [
     el('p', { class: 'verdict' }, el('span', { class: `badge ${STATES[status.State][0]}` }, STATES[status.State][1]),
-      el('span', {}, status.Summary)),
+      el('span', {}, summaryOf(status))),
     status.WaitingBytes > 0 && moveProgress(status),
     repair(status.DegradedStripes),
-    status.Error && el('p', { class: 'error' }, `Moving is stuck. ${sentence(status.Error)}`),
+    status.Error && el('p', { class: 'error' }, whyStuck(status)),
     storeList(status.Stores, { ...owner, refresh, policy: status.Policy }),
     hasChoice(status)
     && el('div', { class: 'buttons' },
-      button('Choose where files go', () => choosePolicy(status, `${url}/policy`, refresh), '', title),
-      status.MayAddStores && button('Add storage', () => addStore({ ...owner, refresh }), '', title)),
+      button(t('Choose where files go'), () => choosePolicy(status, `${url}/policy`, refresh), '', title),
+      status.MayAddStores && button(t('Add storage'), () => addStore({ ...owner, refresh }), '', title)),
   ]);
 }
+
+const whyStuck = ({ LacksStores, Error: reason }) => (LacksStores
+  ? t('Moving is stuck, because too little storage is reachable and has room.')
+  : [t('Moving is stuck.'), technicalDetail(reason)]);
 
 /** Whether files can go anywhere but to the servers, or must be brought back there. */
 const hasChoice = ({ MayAddStores, Stores, Policy }) =>
@@ -48,17 +55,21 @@ export function sharedStores(providers) {
   const owner = { scope: { IsShared: true }, providers, url };
   return live(url, 'part', (stores, refresh) => [
     el('div', { class: 'head' },
-      el('div', {}, el('h2', {}, 'Shared storage'),
-        el('p', {}, 'Storage that every account and group may use. Only administrators manage it.')),
-      button('Add shared storage', () => addStore({ ...owner, refresh }))),
+      el('div', {}, el('h2', {}, t('Shared storage')),
+        el('p', {}, t('Storage that every account and group may use. Only administrators manage it.'))),
+      button(t('Add shared storage'), () => addStore({ ...owner, refresh }))),
     storeList(stores.filter(({ Kind }) => Kind !== 'object_store'), { ...owner, refresh }), // the admin page has that
   ]);
 }
 
 function moveProgress({ ChunkBytes, MovedBytes, WaitingBytes, Policy: { MinAge } }) {
   const all = ChunkBytes + MovedBytes;
-  return progress(MinAge === 'P0D' ? 'Moving files' : `Moving files once they are older than ${lifetime(MinAge)}`,
-    all - WaitingBytes, all, portion(all - WaitingBytes, all));
+  return progress(
+    MinAge === 'P0D' ? t('Moving files') : t('Moving files once they are older than {age}', { age: lifetime(MinAge) }),
+    all - WaitingBytes,
+    all,
+    portion(all - WaitingBytes, all),
+  );
 }
 
 /** Returns a function that shows how many stripes are left, of the most that it has seen since there were none. */
@@ -67,8 +78,8 @@ function repairProgress() {
   return (left) => {
     peak = left === 0 ? 0 : Math.max(peak, left);
     return left > 0
-      && progress(left < peak ? 'Repairing' : 'Waiting for repair', peak - left, peak,
-        `${plural(left, 'part')} of files`);
+      && progress(left < peak ? t('Repairing') : t('Waiting for repair'), peak - left, peak,
+        t('{count, plural, one {# part of files} other {# parts of files}}', { count: left }));
   };
 }
 
@@ -94,7 +105,7 @@ async function live(url, kind, draw) {
     const startedAt = performance.now();
     if (element.isConnected && !document.hidden) {
       await refresh().catch((failure) => {
-        stale.textContent = `This may be out of date. ${sentence(failure.message)}`;
+        stale.textContent = `${t('This may be out of date.')} ${sentence(failure.message)}`;
       });
     }
     if (element.isConnected) {

@@ -3,6 +3,7 @@
 import { shortName } from '../../../shared/display-names.js';
 import * as api from '../../api.js';
 import { valuesOf } from '../../../shared/forms.js';
+import { peoplePicker } from '../../../shared/people-picker.js';
 import { card, el, table } from '../../dom.js';
 
 const ROWS = 50;
@@ -15,21 +16,24 @@ const MOST_REQUESTS = 10; // for one click; an answer may have no row, and only 
 export async function logCard({ route, caption, columns, fields = [], fixed = {} }, attempt) {
   const field = (label, name, type) =>
     el('label', { class: 'labelled' }, label, el('input', { name, type, autocapitalize: 'none' }));
+  const owner = peoplePicker('Files of', { name: 'space', placeholder: null });
+  const actor = peoplePicker('Who', { name: 'actor', placeholder: null }, { accepts: ({ IsGroup }) => !IsGroup });
+  const chosen = () => ({ ...filterOf(form, owner.value(), actor.value()), ...fixed });
   const download = el('a', { class: 'button quiet', download: true }, 'Export as CSV');
   const results = el('div');
-  const form = el('form', { class: 'row log-filter', role: 'search', submit, input: updateLink },
-    field('Files of', 'space', 'text'), field('Who', 'actor', 'text'), field('Path contains', 'path', 'text'), fields,
-    field('First day', 'from', 'date'), field('Last day', 'to', 'date'),
+  const form = el('form', { class: 'row log-filter', role: 'search', submit, input: updateLink }, owner.element,
+    actor.element, field('Path contains', 'path', 'text'), fields, field('First day', 'from', 'date'),
+    field('Last day', 'to', 'date'),
     el('div', { class: 'row end' }, download, el('button', { class: 'button primary' }, 'Search')));
   let latest = 0;
 
   function submit(event) {
     event.preventDefault();
-    attempt(() => search({ ...filterOf(form), ...fixed }, []));
+    attempt(() => search(chosen(), []));
   }
 
   function updateLink() {
-    download.href = `../api/admin/${route}.csv?${new URLSearchParams({ ...filterOf(form), ...fixed })}`;
+    download.href = `../api/admin/${route}.csv?${new URLSearchParams(chosen())}`;
   }
 
   async function search(filter, earlier, after = null) {
@@ -52,8 +56,8 @@ export async function logCard({ route, caption, columns, fields = [], fixed = {}
 }
 
 /** The parameters of the API. Days begin in the browser's time zone. */
-function filterOf(form) {
-  const { from, to, space, actor, ...others } = valuesOf(form);
+function filterOf(form, space, actor) {
+  const { from, to, ...others } = valuesOf(form);
   const start = (day, later) => {
     const time = new Date(`${day}T00:00`);
     time.setDate(time.getDate() + later);
@@ -62,8 +66,8 @@ function filterOf(form) {
   return Object.fromEntries(
     Object.entries({
       ...others,
-      space: shortName(space.trim()),
-      actor: shortName(actor.trim()),
+      space: shortName(space),
+      actor: shortName(actor),
       from: from && start(from, 0),
       until: to && start(to, 1),
     }).filter(([, value]) => value),

@@ -63,5 +63,5 @@ const makeRoom = (name, tools) => (PUBLIC_SPACES.includes(name)
   ? ['Show files', `#files/${name}/`]
   : ['Change the limit', async () => {
     const all = await api.get('accounts');
-    await edit(all.find((one) => one.Name === name), all.filter((one) => !one.IsGroup), tools);
+    await edit(all.find((one) => one.Name === name), tools);
   }]);

@@ -1,6 +1,7 @@
 // The dialogs that create and change accounts and groups. `tools` are what main.js gives to each view.
 
 import { button, emailField, field, form, nameField, openDialog, option, submit } from '../../../shared/forms.js';
+import { openMembers } from '../../../shared/members.js';
 import { usage } from '../../../shared/usage.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
@@ -10,7 +11,6 @@ import { showClients } from './clients.js';
 import { administratorOption, displayNameField, removeFactor, resetPassword } from './invite.js';
 import { leave } from './leave.js';
 import { lock, review, undoChanges, unlock } from './lock.js';
-import { NO_MEMBERS, membersField, saveMembers } from './members.js';
 
 export const titleOf = (account) => account.DisplayName || account.Name;
 
@@ -23,10 +23,10 @@ const groupNameField = (group) =>
     value: group?.DisplayName,
   });
 
-export function createGroup(accounts, groups, { attempt, reload }) {
+export function createGroup(groups, { reload }) {
   const dialog = openDialog('New group');
   dialog.show(
-    form([groupNameField(), membersField(NO_MEMBERS, accounts)], [
+    form([groupNameField(), el('p', { class: 'soft' }, 'You add its members in the next step.')], [
       button('Cancel', dialog.close),
       submit('Create group'),
     ], async (values) => {
@@ -36,12 +36,13 @@ export function createGroup(accounts, groups, { attempt, reload }) {
       }
       const { Name } = await api.post('accounts', { DisplayName, IsGroup: true });
       dialog.close();
-      await attempt(() => saveMembers({ Name, ...NO_MEMBERS }, accounts, values).finally(reload));
+      await reload();
+      await openMembers({ Name, DisplayName }).then(reload);
     }),
   );
 }
 
-export async function edit(account, accounts, tools) {
+export async function edit(account, tools) {
   const [space, own] = await Promise.all([api.get(`spaces/${account.Name}`), api.ownAccount()]);
   const dialog = openDialog(titleOf(account));
   const disabled = account.Name === own; // administrators do not lock themselves out
@@ -63,7 +64,7 @@ export async function edit(account, accounts, tools) {
       'If you change it, devices, keys and links go on working.'),
     !account.IsGroup && emailField('E-mail address (optional)', { value: account.Email }),
     account.IsGroup
-      ? membersField(account, accounts)
+      ? el('p', {}, button('Members', () => openMembers(account).then(tools.reload)))
       : el('div', {}, administratorOption({ checked: account.IsAdministrator, disabled }),
         !account.LockedAt
           && option('Disabled', { type: 'checkbox', name: 'disabled', checked: account.IsDisabled, disabled },
@@ -97,9 +98,6 @@ export async function edit(account, accounts, tools) {
     }
     if (quota !== space.Quota) {
       await api.put(`spaces/${account.Name}`, { Quota: quota });
-    }
-    if (account.IsGroup) {
-      await saveMembers(account, accounts, values);
     }
     if (values.name !== account.Name) {
       await api.put(`accounts/${account.Name}`, { Name: values.name });

@@ -1,7 +1,8 @@
 // The dialog in which a person leaves. It shows beforehand what will happen, and what stands in the way.
 
-import { VERBATIM, button, field, form, inputOf, openDialog, option, select, submit } from '../../../shared/forms.js';
+import { VERBATIM, button, field, form, inputOf, openDialog, option, submit } from '../../../shared/forms.js';
 import { linkList, linksOf } from '../../../shared/hand-over.js';
+import { peoplePicker } from '../../../shared/people-picker.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { bytes, plural } from '../../format.js';
@@ -19,7 +20,13 @@ export async function leave(person, { reload, notify }) {
   }
   const others = all.filter((one) => !one.IsGroup && !one.IsDisabled && one.Name !== person.Name);
   const managed = all.filter(({ Name }) => facts.LastManagerOf.includes(Name));
-  const successor = select('Who takes over?', 'successor', [['', 'Choose a person'], ...pairs(others)]);
+  const successor = peoplePicker('Who takes over?', { name: 'successor' }, { among: others });
+  const managers = managed.map((group) =>
+    peoplePicker(`New manager of ${group.DisplayName}`, { name: `manager:${group.Name}` }, {
+      among: others.filter(({ Name }) => group.Members.includes(Name)),
+      hint: 'If you leave it empty, administrators run the group.',
+    })
+  );
   const confirmation = field(`To delete the files, type ${person.Name}`, { name: 'confirmation', ...VERBATIM });
   const allLinks = linkList('Links that the successor takes over', links);
   const groupLinks = linkList('Links that their groups take over', links.filter(({ Space }) => Space !== person.Name));
@@ -30,22 +37,21 @@ export async function leave(person, { reload, notify }) {
   const fields = form([
     el('fieldset', {}, el('legend', {}, facts.HasFiles ? `The files (${bytes(person.Used)})` : 'The account'),
       choices(person, facts, others.length > 0)),
-    successor,
+    successor.element,
     confirmation,
-    ...managed.map((group) =>
-      select(`New manager of ${group.DisplayName}`, `manager:${group.Name}`, [
-        ['', 'Nobody: administrators run it'],
-        ...pairs(others.filter(({ Name }) => group.Members.includes(Name))),
-      ])
-    ),
+    ...managers.map(({ element }) => element),
     linkBox,
     el('ul', { class: 'consequences' }, effects(person, facts).map((text) => el('li', {}, text))),
     progress,
   ], [button('Cancel', dialog.close), submit('Let them leave', 'danger')], async (values) => {
-    for (const { Name } of managed.filter((group) => values[`manager:${group.Name}`])) {
-      await api.put(`accounts/${Name}/members/${values[`manager:${Name}`]}?role=manager`);
+    const heir = values.files === 'hand-over' ? await successor.chosen() : null;
+    const chosen = await Promise.all(managers.map((picker) => (picker.value() ? picker.chosen() : null)));
+    for (const [index, manager] of chosen.entries()) {
+      if (manager) {
+        await api.put(`accounts/${managed[index].Name}/members/${manager.Name}?role=manager`);
+      }
     }
-    const request = { Files: values.files, Successor: values.successor, Links: linksFor(values.files).ids() };
+    const request = { Files: values.files, Successor: heir?.Name, Links: linksFor(values.files).ids() };
     while (!(await api.post(url, request)).IsDeleted && values.files === 'delete' && fields.isConnected) {
       request.Links = []; // they have their new owner
       progress.hidden = false;
@@ -56,12 +62,12 @@ export async function leave(person, { reload, notify }) {
     const isFinished = fields.isConnected;
     dialog.close();
     await reload();
-    notify(outcome(person, isFinished ? values.files : 'keep', others.find(({ Name }) => Name === values.successor)));
+    notify(outcome(person, isFinished ? values.files : 'keep', heir));
   });
   const radios = [...fields.querySelectorAll('input')].filter(({ name }) => name === 'files');
   const update = () => {
     const { value } = radios.find(({ checked }) => checked);
-    need(successor, value === 'hand-over');
+    need(successor.element, value === 'hand-over');
     need(confirmation, value === 'delete' && facts.HasFiles);
     linkBox.replaceChildren(linksFor(value).element);
   };
@@ -71,12 +77,9 @@ export async function leave(person, { reload, notify }) {
   dialog.show(fields);
 }
 
-const pairs = (people) =>
-  people.map(({ Name, DisplayName }) => [Name, DisplayName === Name ? Name : `${DisplayName} (${Name})`]);
-
-function need(label, isNeeded) {
-  label.hidden = !isNeeded;
-  Object.assign(label.control, { required: isNeeded, disabled: !isNeeded });
+function need(part, isNeeded) {
+  part.hidden = !isNeeded;
+  Object.assign(part.querySelector('input'), { required: isNeeded, disabled: !isNeeded });
 }
 
 /** The first one that is possible and destroys no file is chosen. */

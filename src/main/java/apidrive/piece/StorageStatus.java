@@ -151,7 +151,7 @@ public record StorageStatus(StoragePolicy policy, StorageReport report, int chun
     }
 
     /** The number of stores that the least protected file may lose; in an empty space, what the policy promises. */
-    private int survivedLosses() {
+    public int survivedLosses() {
         Stream<Layout> pieces = report.layouts().stream().filter(layout -> !layout.isInObjectStore());
         Stream<Layout> chunks = Stream.of(Layout.copies(Location.SERVERS, chunkCopies))
                 .filter(_ -> report.chunkBytes() > 0);

@@ -1,8 +1,9 @@
 // The people of a provider: those who wait for a link to an account, and those who have one.
 
 import { plural } from '../../../../shared/format.js';
-import { VERBATIM, button, confirmAction, field, form, openDialog, submit } from '../../../../shared/forms.js';
+import { button, confirmAction, field, form, openDialog, submit } from '../../../../shared/forms.js';
 import { faceTile } from '../../../../shared/icons.js';
+import { peoplePicker } from '../../../../shared/people-picker.js';
 import * as api from '../../../api.js';
 import { card, el, facts, nameCell, table } from '../../../dom.js';
 import { ago } from '../../../format.js';
@@ -47,6 +48,10 @@ export function waitingCard(provider, tools) {
 
 function link({ Kind, Name }, person, { notify, reload }) {
   const dialog = openDialog(`Link ${titleOf(person)}`);
+  const account = peoplePicker('Account', { name: 'account', value: person.Namesake }, {
+    accepts: ({ IsGroup }) => !IsGroup,
+    hint: 'Leave it empty to create a new account.',
+  });
   dialog.show(
     form([
       facts([
@@ -55,13 +60,12 @@ function link({ Kind, Name }, person, { notify, reload }) {
         ['Groups', person.Groups.join(', ')],
         ['Id', person.Subject],
       ]),
-      field('Account', { name: 'account', value: person.Namesake, ...VERBATIM },
-        'Leave it empty to create a new account.'),
+      account.element,
       el('p', {}, 'This person gets all files of that account, and its app passwords and keys get the groups of this '
         + 'person. So make sure that both are the same person: an equal name or address is no proof. The account '
         + `signs in with ${Name} from now on: its password ends${Kind === 'oidc' ? ', unless it is your own' : ''}.`),
-    ], [button('Cancel', dialog.close), submit('Link')], async ({ account }) => {
-      await api.post(`providers/${Kind}/link`, { Subject: person.Subject, Account: account.trim() || null });
+    ], [button('Cancel', dialog.close), submit('Link')], async () => {
+      await api.post(`providers/${Kind}/link`, { Subject: person.Subject, Account: account.value() || null });
       dialog.close();
       await reload();
       notify(`${titleOf(person)} can sign in now.`);

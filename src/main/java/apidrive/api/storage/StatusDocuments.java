@@ -28,6 +28,8 @@ final class StatusDocuments {
                 .with("ChunkBytes", report.chunkBytes()).with("InlineBytes", report.inlineBytes())
                 .with("MovedBytes", report.movedBytes()).with("WaitingBytes", report.waitingBytes())
                 .with("DegradedStripes", report.degraded()).with("UnreadableStripes", report.unreadable())
+                .with("Servers", status.servers()).with("SurvivedLosses", status.survivedLosses())
+                .with("HasLostFiles", report.lost() > 0).with("LacksStores", status.shortage().isPresent())
                 .with("Error", error(status, caller).orElse(null)).with("Stores", stores(report.stores(), caller));
     }
 
