@@ -25,14 +25,14 @@ record AdminPictures(Page page, Stage stage) {
         pictures.put("administer-invite", () -> admin("people").click("Invite a person")
                 .fill("displayName", "Lena Fischer", "name", "lena", "email", "lena@example.org").dialog());
         pictures.put("administer-groups", () -> admin("people").click("New group").fill("displayName", "Sales")
-                .click("Tom Becker").click("Priya Nair").fill("role:tom", "manager").dialog());
+                .dialog());
         pictures.put("administer-quotas", () -> {
             stage.fillUpJonas();
             return edit("jonas").see("32 MB").fill("quota", "1").dialog();
         });
         pictures.put("administer-reset-password", () -> edit("jonas").click("Reset password").click("Create link")
                 .see("It works once").dialog());
-        pictures.put("administer-leaving", () -> edit("tom").click("Leaves…").fill("successor", "priya").dialog());
+        pictures.put("administer-leaving", () -> edit("tom").click("Leaves…").fill("successor", "Priya Nair").dialog());
         pictures.put("administer-break-in", () -> edit("tom").click("Review").see("Hotel Seeblick").dialog());
         pictures.put("administer-reads", () -> {
             String files = "drive/files/marketing/Campaigns/";

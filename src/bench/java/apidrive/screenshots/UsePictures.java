@@ -38,7 +38,8 @@ record UsePictures(Page page, Stage stage) {
     }
 
     void addAccount(Map<String, Callable<byte[]>> pictures) {
-        pictures.put("use-groups", () -> account("groups/marketing").see("Tom Becker").size(1100, 680).window());
+        pictures.put("use-groups", () -> page.open("mara", "/drive/#files/marketing/").click("Members")
+                .see("Also decides").size(1100, 680).window());
         pictures.put("use-restrict", () -> page.open("mara", "/drive/#files/marketing/").click("Actions: Campaigns")
                 .click("Restrict access").see("Who keeps it?").size(1100, 680).window());
         pictures.put("use-free-space", () -> {

@@ -116,7 +116,8 @@ class EndingAccessPagesIT extends OwnNodePageFixture {
         TestClient tom = invite(admin, "tom");
         createGroup(admin, "sales", "mara:manager", "tom:editor");
         List<String> links = linkToFileAndToAll(tom, "sales");
-        openAs("mara", "/account/#groups/sales");
+        openAs("mara", "/account/#groups");
+        browser.click("Members: sales");
 
         browser.click("Remove: tom");
         browser.awaitText("sales/offer.txt");
@@ -141,7 +142,8 @@ class EndingAccessPagesIT extends OwnNodePageFixture {
         TestClient olaf = invite(admin, "olaf");
         createGroup(admin, "legal", "nora:manager", "olaf:editor");
         List<String> links = linkToFileAndToAll(olaf, "legal");
-        openAs("nora", "/account/#groups/legal");
+        openAs("nora", "/account/#groups");
+        browser.click("Members: legal");
 
         browser.awaitElement(By.cssSelector("[aria-label='Role: olaf']")).sendKeys("V");
         browser.click("Change role");
@@ -157,11 +159,13 @@ class EndingAccessPagesIT extends OwnNodePageFixture {
         openAs("ada", "/admin/#people");
 
         browser.click("Edit press");
-        browser.type("member:pia", Keys.SPACE);
-        browser.click("Save");
-        browser.click("Save members");
-        browser.awaitText("are saved");
+        browser.click("Members");
+        browser.click("Remove: pia");
+        browser.click("Remove");
+        browser.awaitText("No members yet");
         assertThat(statuses(links)).containsExactly(200, 404);
+        browser.click("Done");
+        browser.click("Close: press");
 
         browser.open(node.uri("/admin/#shares"));
         browser.awaitText("Stopped");

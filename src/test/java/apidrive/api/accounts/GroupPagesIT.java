@@ -73,13 +73,17 @@ class GroupPagesIT extends OwnNodePageFixture {
         admin.ok("PUT", MARA + "manager");
         show("/drive/#files/marketing/", "Rewind");
         browser.click("Members");
-        browser.click("Add a member");
-        browser.type("person", "jonas");
-        browser.screenshot("group-add-member");
+        browser.type("person", "nobody", Keys.ENTER);
+        browser.awaitText("Choose a name from the list");
+        browser.type("person", Keys.chord(Keys.CONTROL, "a"), "web");
+        browser.awaitText("Jonas Weber");
+        browser.assertFitsAndIsAccessible("group-add-member");
+        browser.type("person", Keys.ARROW_DOWN, Keys.ENTER);
         browser.click("Add");
         browser.awaitElement(By.cssSelector("[aria-label='Role: Jonas Weber']")).sendKeys("Viewer");
         browser.await("the new role", () -> tom.read("/api/drive/groups/marketing/members").contains("viewer"));
         browser.assertFitsAndIsAccessible("group-members");
+        assertThat(browser.driver.getCurrentUrl()).endsWith("/drive/#files/marketing/");
     }
 
     private static void administratorLetsTomLeave() {
@@ -88,6 +92,7 @@ class GroupPagesIT extends OwnNodePageFixture {
         show("/admin/#people", "Last sign-in");
         browser.screenshot("people");
         browser.click("Edit marketing");
+        browser.click("Members");
         browser.awaitText("Also decides");
         browser.assertFitsAndIsAccessible("people-group");
         show("/admin/#people", "Last sign-in");
@@ -100,8 +105,8 @@ class GroupPagesIT extends OwnNodePageFixture {
         show("/admin/#people", "Last sign-in");
         browser.click("Edit tom");
         browser.click("Leaves…");
-        browser.type("successor", "mara");
-        browser.type("manager:marketing", "Jonas");
+        browser.pick("successor", "ma", "mara");
+        browser.pick("manager:marketing", "Jonas", "Jonas Weber");
         browser.assertFitsAndIsAccessible("people-leaves");
         browser.click("Let them leave");
         browser.awaitText("Tom Baker has left");

@@ -57,7 +57,9 @@ class NamesPagesIT extends OwnNodePageFixture {
         browser.click("Activity");
         shows("Tom Bäcker\nShared “offer.docx” with Mara Lind");
         open("/drive/#undo=zzthomas", "Tom Bäcker");
-        open("/account/#groups/" + TEAM, "Tom Bäcker");
+        open("/account/#groups", "Projekte Köln");
+        browser.click("Members: Projekte Köln");
+        shows("Tom Bäcker");
     }
 
     @Test
@@ -81,6 +83,7 @@ class NamesPagesIT extends OwnNodePageFixture {
         browser.click("New group");
         browser.assertFitsAndIsAccessible("names-new-group");
         browser.type("displayName", "Geschäftsführung", Keys.ENTER);
+        browser.click("Done");
         browser.click("Edit geschaftsfuhrung");
         browser.type("name", Keys.chord(Keys.CONTROL, "a"), "The Board");
         browser.assertFitsAndIsAccessible("names-rename");

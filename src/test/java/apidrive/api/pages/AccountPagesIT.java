@@ -108,9 +108,12 @@ class AccountPagesIT extends OwnNodePageFixture {
         browser.click("Done");
         browser.awaitText("Invited");
         browser.click("New group");
-        browser.type("member:ben", Keys.SPACE);
-        browser.type("role:ben", "Manager");
         browser.type("displayName", "family", Keys.ENTER);
+        browser.pick("person", "be", "ben");
+        browser.type("role", "Manager");
+        browser.click("Add");
+        browser.awaitText("ben is a member now");
+        browser.click("Done");
         browser.click("Edit family");
         browser.type("quota", "2.5");
         browser.assertFitsAndIsAccessible("account-people");
@@ -239,7 +242,7 @@ class AccountPagesIT extends OwnNodePageFixture {
         signIn("reporter");
         browser.click("Accept a bucket");
         browser.type("bucket", "report");
-        browser.type("owner", "collector");
+        browser.pick("owner", "coll", "collector");
         browser.click("Accept bucket");
         browser.awaitText("check both names");
         browser.assertFitsAndIsAccessible("account-accept-bucket");

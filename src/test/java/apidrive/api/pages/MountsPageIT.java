@@ -77,7 +77,7 @@ class MountsPageIT extends DrivePageFixture {
         awaitNames("Salaries");
 
         act("Salaries", "Restrict access");
-        browser.awaitElement(By.cssSelector("dialog input[value=lena]")).click();
+        browser.pick("person", "le", "lena");
         browser.assertFitsAndIsAccessible("restrict");
         browser.size(1280, 900);
         browser.click("Restrict");
@@ -89,7 +89,8 @@ class MountsPageIT extends DrivePageFixture {
         browser.screenshot("restrict-menu");
         browser.click("Change members");
         browser.awaitText("Add a member");
-        assertThat(browser.text()).contains("Salaries", "lena").doesNotContain("jonas");
+        assertThat(browser.find("dialog[open]").getText()).contains("Salaries", "lena").doesNotContain("jonas");
+        browser.click("Done");
 
         browser.open(node.uri("/drive/#files/family/"));
         act("Salaries", "Open to the whole group again");

@@ -32,6 +32,12 @@ public final class PageBrowser extends Browser {
         awaitElement(By.name(field)).sendKeys(keys);
     }
 
+    /** Types into a picker of people, and clicks the suggestion with this display name. */
+    public void pick(String field, String typed, String displayName) {
+        type(field, typed);
+        click(By.xpath("//li[@role='option'][span='" + displayName + "']"));
+    }
+
     /** Clicks the button or link with this text or label, as soon as no dialog or menu covers it. */
     public void click(String label) {
         await(() -> label + " in: " + text(), () -> {

@@ -100,7 +100,7 @@ class StoragePageIT extends OwnNodePageFixture {
             large.useAsObjectStore(other);
             invite(administrator(other), "ada").put(FILES + "ada/film.mp4", random(2_400_000)).ok();
             signIn(other, "ada");
-            browser.awaitText("Files of 1 MiB or more are in the object store");
+            browser.awaitText("Files of 1 MiB or more are in the storage for large files");
             browser.assertFitsAndIsAccessible("storage-object-store");
 
             browser.click("Choose where files go: My files");
@@ -112,7 +112,7 @@ class StoragePageIT extends OwnNodePageFixture {
             browser.click("Choose where files go: My files");
             browser.clickOn("[value=object_store]");
             browser.click("Save");
-            browser.awaitText("Files of 1 MiB or more are in the object store");
+            browser.awaitText("Files of 1 MiB or more are in the storage for large files");
             browser.open(node.uri("/"));  // the page must not poll a node that has stopped
         }
     }
@@ -183,7 +183,7 @@ class StoragePageIT extends OwnNodePageFixture {
         browser.clickOn("[value=external]");
         browser.clickOn("[value=pieces]");
         browser.awaitText("10 GB of files take 15 GB. They survive the loss of any 2 places.");
-        browser.awaitText("This needs 6 places, and there are 2.");
+        browser.awaitText("Needed: 6 places. Available: 2.");
         browser.assertFitsAndIsAccessible("storage-policy");
         browser.clickOn("[value=copies]");
         browser.type("copies", Keys.ARROW_DOWN);
