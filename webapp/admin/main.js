@@ -93,7 +93,7 @@ async function openSession(authenticate, quietly = false) {
     byId('side').hidden = false;
     byId('app').hidden = false;
     const node = await api.get('node');
-    byId('where').textContent = `${node.Url} · ${node.Version}`;
+    byId('where').replaceChildren(node.Url, el('br'), `Version ${node.Version}`);
     await show();
   } catch (error) {
     await showSignIn(lacksDirectory(error) || (quietly && error.status === 401) ? '' : error.message);

@@ -256,7 +256,9 @@ export function openDialog(title) {
   }).then(() => dialog.remove());
   const show = (...children) => {
     body.replaceChildren(...children.filter((child) => child));
-    find(body, 'input:not([readonly]), button')?.focus();
+    const control = find(body, 'input:not([readonly]), button');
+    body.tabIndex = control ? -1 : 0; // the keyboard must be able to scroll it
+    control?.focus();
   };
   document.body.append(dialog);
   dialog.showModal();

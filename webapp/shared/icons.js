@@ -64,7 +64,7 @@ const PATHS = {
   star: 'tabler:star',
   table: 'tabler:table',
   text: 'tabler:file-text',
-  theme: 'tabler:sun-moon',
+  theme: 'tabler:brightness',
   unlock: 'tabler:lock-open',
   upload: 'tabler:upload',
   video: 'tabler:movie',
