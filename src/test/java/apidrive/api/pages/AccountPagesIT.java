@@ -144,7 +144,7 @@ class AccountPagesIT extends OwnNodePageFixture {
     void a_new_account_makes_a_token_and_changes_its_password() {
         open("/account/#register");
         browser.type("name", "cleo", Keys.TAB, PASSWORD, Keys.ENTER);
-        browser.clickOn("[aria-label^='Your account: ']");
+        browser.click("Your account");
         browser.click("Apps and keys");
         assertThat(browser.awaitElement(By.cssSelector("input[readonly]")).getDomProperty("value"))
                 .isEqualTo(node.uri("/dav/").toString());
