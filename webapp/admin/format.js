@@ -43,7 +43,7 @@ export const percent = (
  * @param {string} one
  * @param {string} many
  */
-export const plural = (value, one, many) => `${count(value)} ${value === 1 ? one : many}`;
+export const plural = (value, one, many = `${one}s`) => `${count(value)} ${value === 1 ? one : many}`;
 
 /** @param {number | null} value */
 export function ms(value) {

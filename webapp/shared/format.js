@@ -131,15 +131,6 @@ export function until(at) {
 }
 
 /**
- * Formats 3 and "file" as "3 files".
- * @param {number} value
- * @param {string} noun
- */
-export function plural(value, noun) {
-  return `${count(value)} ${noun}${value === 1 ? '' : 's'}`;
-}
-
-/**
  * Capitalizes a server message and ends it with a full stop.
  * @param {string} text
  */

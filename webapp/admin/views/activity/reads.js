@@ -2,11 +2,10 @@
 
 import { readerName } from '../../../shared/devices.js';
 import { displayName, placeOf } from '../../../shared/display-names.js';
-import { plural } from '../../../shared/format.js';
 import { iconButton } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { el, intro } from '../../dom.js';
-import { loggedAt } from '../../format.js';
+import { loggedAt, plural } from '../../format.js';
 import { logCard } from './log-card.js';
 
 const ONLY = {

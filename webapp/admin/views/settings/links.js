@@ -1,10 +1,10 @@
 // Who may make links, what is demanded of them, and the older links that do not meet it.
 
-import { plural } from '../../../shared/format.js';
 import { button, confirmAction, field, form, option, submit } from '../../../shared/forms.js';
 import { tickList } from '../../../shared/ticks.js';
 import * as api from '../../api.js';
 import { card, el, intro } from '../../dom.js';
+import { plural } from '../../format.js';
 
 export const links = {
   title: 'Links',

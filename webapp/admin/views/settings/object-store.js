@@ -1,10 +1,11 @@
 // The S3 bucket that keeps the large files of the drive: naming it, its state, and moving the files back.
 
-import { bytes, exactTime, plural, portion, sentence } from '../../../shared/format.js';
+import { bytes, exactTime, portion, sentence } from '../../../shared/format.js';
 import { VERBATIM, button, confirmAction, field, form, openDialog, option, submit } from '../../../shared/forms.js';
 import { drive, send } from '../../../shared/http.js';
 import { poll } from '../../../shared/poll.js';
 import { card, el, facts, intro, meter } from '../../dom.js';
+import { plural } from '../../format.js';
 import { morphChildren } from '../../morph.js';
 import { pollStatus } from '../../poll-status.js';
 

@@ -1,9 +1,9 @@
 // How long the log of reads is kept.
 
-import { plural } from '../../../shared/format.js';
 import { confirmAction, field, form, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { el, intro } from '../../dom.js';
+import { plural } from '../../format.js';
 
 export const reads = {
   title: 'Reads',

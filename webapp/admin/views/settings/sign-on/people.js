@@ -1,12 +1,11 @@
 // The people of a provider: those who wait for a link to an account, and those who have one.
 
-import { plural } from '../../../../shared/format.js';
 import { button, confirmAction, field, form, openDialog, submit } from '../../../../shared/forms.js';
 import { faceTile } from '../../../../shared/icons.js';
 import { peoplePicker } from '../../../../shared/people-picker.js';
 import * as api from '../../../api.js';
 import { card, el, facts, nameCell, table } from '../../../dom.js';
-import { ago } from '../../../format.js';
+import { ago, plural } from '../../../format.js';
 
 const MAX_ROWS = 200; // the search finds the others
 
