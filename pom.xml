@@ -326,6 +326,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- In the parser process: guesses the encoding of plain text. Unlike juniversalchardet, it knows Windows-1250 -->
+    <dependency>
+      <groupId>org.apache.tika</groupId>
+      <artifactId>tika-encoding-detector-mojibuster</artifactId>
+      <version>${tika.version}</version>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
@@ -383,6 +389,12 @@
       <artifactId>imageio-webp</artifactId>
       <version>${twelvemonkeys.version}</version>
       <scope>runtime</scope>
+    </dependency>
+    <!-- In the parser process: thumbnails of SVG files -->
+    <dependency>
+      <groupId>com.github.weisj</groupId>
+      <artifactId>jsvg</artifactId>
+      <version>2.2.0</version>
     </dependency>
     <!-- In the parser process: the text and the first page of PDF files. Scanners put JBIG2 pictures into them -->
     <dependency>

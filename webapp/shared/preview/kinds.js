@@ -10,7 +10,7 @@ const TEXT_TYPE = /^(text\/(?!html|rtf)|application\/(json|xml|(x-)?(yaml|sh|she
 const KINDS = [
   ['video', /^video\//i, 'mp4 m4v mov webm'],
   ['audio', /^audio\//i, 'mp3 m4a ogg flac wav'],
-  ['picture', /^image\//i, 'jpg jpeg png gif webp heic heif tif tiff'],
+  ['picture', /^image\//i, 'jpg jpeg png gif webp heic heif tif tiff bmp'],
   ['pdf', /^application\/pdf\b/i, 'pdf'],
   ['markdown', /^text\/(x-(web-)?)?markdown\b/i, 'md markdown'],
   ['table', /^text\/(csv|tab-separated-values)\b/i, 'csv tsv'],

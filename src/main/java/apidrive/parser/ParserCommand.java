@@ -28,7 +28,8 @@ final class ParserCommand {
             "org.apache.tika.Tika", "org.apache.tika.parser.mp4.MP4Parser", "org.apache.tika.parser.image.JpegParser",
             "org.apache.tika.parser.xmp.XmpExtractor", "com.drew.imaging.ImageMetadataReader",
             "com.adobe.internal.xmp.XMPException", "org.gagravarr.ogg.OggFile",
-            "org.apache.commons.xml.secure.SecureSAXParserFactory");
+            "org.apache.commons.xml.secure.SecureSAXParserFactory", "com.github.weisj.jsvg.SVGDocument",
+            "org.apache.tika.ml.chardetect.MojibusterEncodingDetector", "org.apache.tika.ml.Prediction");
 
     private ParserCommand() {
     }

@@ -15,7 +15,7 @@ import apidrive.parser.UnreadableFile;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.graphics.image.JPEGFactory;
 
-/** Decodes JPEG, PNG, GIF, WebP and TIFF. It skips pixels of a large picture, so the result fits into memory. */
+/** Decodes JPEG, PNG, GIF, WebP, TIFF and BMP. It skips pixels of a large picture, so that it fits into memory. */
 final class Bitmaps {
     private static final int OVERSAMPLING = 6;  // with fewer decoded pixels per pixel, fine patterns look rough
     private static final int MAX_DECODED_SIDE = 2_560;  // 25 MiB

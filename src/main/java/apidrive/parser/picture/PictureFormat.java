@@ -15,6 +15,8 @@ public enum PictureFormat {
     GIF("GIF8", "image/gif", "gif"),
     WEBP("RIFF....WEBP", "image/webp", "webp"),
     TIFF("II[*+]\\x00|MM\\x00[*+]", "image/tiff", "tiff?"),
+    BMP("BM.{12}[\\x0C-\\x7C]\\x00\\x00\\x00", "image/(x-(ms-)?)?bmp", "bmp"),
+    SVG("(\\xEF\\xBB\\xBF)?\\s*(<[?!].*)?<(svg|!DOCTYPE svg)[\\s>]", "image/svg\\+xml", "svg"),
     HEIF("....ftyp(hei[cxms]|mif1|avif)", "image/(hei[cf]|avif)", "hei[cf]|hif|avif"),
     MP4("....(ftyp|moov|mdat|wide)", "video/(mp4|quicktime|x-m4v|3gpp)", "mp4|mov|m4v|3gp"),
     OTHER_VIDEO("\\x1A\\x45\\xDF\\xA3|RIFF....AVI |OggS|\\x00\\x00\\x01[\\xBA\\xB3]",

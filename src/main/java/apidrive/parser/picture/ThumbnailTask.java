@@ -34,7 +34,8 @@ public final class ThumbnailTask implements ParserTask {
         int side = Integer.parseInt(parts[1]);
         ConverterProgram program = new ConverterProgram(parts[2]);
         BufferedImage picture = switch (format) {
-            case JPEG, PNG, GIF, WEBP, TIFF -> Bitmaps.read(file, side);
+            case JPEG, PNG, GIF, WEBP, TIFF, BMP -> Bitmaps.read(file, side);
+            case SVG -> Drawing.render(file, side);
             case PDF -> FirstPage.render(file, side);
             case HEIF -> HeifPhoto.read(file, side, program);
             case MP4 -> VideoFrame.read(Mp4Stream.withIndexFirst(file), side, program);

@@ -91,6 +91,13 @@ class PreviewPageIT extends DrivePageFixture {
     }
 
     @Test
+    void a_table_in_another_old_encoding_reads_as_it_does_for_the_search() throws IOException {
+        view("prices-ru.csv", "Товар;Цена\r\nЭлектричество;12,50\r\n".getBytes("windows-1251"));
+
+        assertThat(texts(".cells td")).containsExactly("Электричество", "12,50");
+    }
+
+    @Test
     void a_long_table_shows_its_beginning() {
         view("long.tsv", "a,b\tc\n".repeat(100_000));
 

@@ -2,12 +2,22 @@ package apidrive.parser.picture;
 
 import static apidrive.parser.picture.Samples.halves;
 import static apidrive.parser.picture.Samples.overwrite;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.awt.Color;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HexFormat;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.drive.Pictures;
@@ -15,6 +25,7 @@ import apidrive.parser.Parsers;
 import apidrive.parser.UnreadableFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,7 +38,7 @@ class HostileFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"jpeg", "progressive", "png", "gif", "tiff", "webp", "pdf"})
+    @ValueSource(strings = {"jpeg", "progressive", "png", "gif", "tiff", "webp", "bmp", "pdf"})
     void a_file_that_ends_after_its_first_bytes_is_damaged(String format) throws IOException {
         assertRefuses(Arrays.copyOf(format.equals("webp") ? Samples.WEBP : halves(format), 22), "damaged");
     }
@@ -67,6 +78,38 @@ class HostileFilesTest {
     @Test
     void a_page_that_cannot_be_drawn_is_not_shown_as_blank() throws IOException {
         assertRefuses(Samples.pdf("/Missing Do", 1, ""), "damaged");
+    }
+
+    @Test
+    void an_svg_loads_no_other_file(@TempDir Path folder) throws IOException {
+        byte[] png = halves("png");
+        String image = "<image width='9' height='9' preserveAspectRatio='none' href='%s'/>";
+        URI outside = Files.write(folder.resolve("a.png"), png).toUri();
+        String inside = "data:image/png;base64," + Base64.getEncoder().encodeToString(png);
+
+        assertThat(drawUnconfined(image.formatted(inside), folder).getRGB(20, 40)).isEqualTo(Color.WHITE.getRGB());
+        assertThat(drawUnconfined(image.formatted(outside), folder).getRGB(20, 40)).isZero();
+    }
+
+    @Test
+    void an_svg_cannot_multiply_itself() {
+        String uses = IntStream.range(1, 7).mapToObj(level -> "<g id='g" + level + "'>"
+                + ("<use href='#g" + (level - 1) + "'/>").repeat(10) + "</g>").collect(joining());
+
+        assertRefuses(svg("", "<rect id='g0' width='1' height='1'/>" + uses), "damaged");
+        assertRefuses(svg("<!DOCTYPE svg [<!ENTITY a 'red'>]>", "<rect width='9' height='9' fill='&a;'/>"), "damaged");
+    }
+
+    /** The sandbox would hide the other file anyway, but not each server has one. */
+    private static BufferedImage drawUnconfined(String content, Path folder) throws IOException {
+        try (SeekableByteChannel file = Files.newByteChannel(Files.write(folder.resolve("a.svg"), svg("", content)))) {
+            return Drawing.render(file, 96);
+        }
+    }
+
+    private static byte[] svg(String prologue, String content) {
+        return (prologue + "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 9 9'>" + content + "</svg>")
+                .getBytes(UTF_8);
     }
 
     private static void assertRefuses(byte[] file, String reason) {

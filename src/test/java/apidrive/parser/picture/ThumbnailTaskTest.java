@@ -4,6 +4,7 @@ import static apidrive.parser.picture.Samples.describe;
 import static apidrive.parser.picture.Samples.greyJpeg;
 import static apidrive.parser.picture.Samples.halves;
 import static apidrive.parser.picture.Samples.insert;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -39,9 +40,20 @@ class ThumbnailTaskTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"jpeg", "progressive", "png", "gif", "tiff", "pdf"})
+    @ValueSource(strings = {"jpeg", "progressive", "png", "gif", "tiff", "bmp", "pdf"})
     void scales_down_and_keeps_the_proportions(String format) throws IOException {
         assertThat(describe(thumbnail(halves(format)))).isEqualTo("96x48 white black");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"viewBox='0 0 2 1'", "viewBox='0 0 2 1' width='2000000' height='1000000'"})
+    void draws_an_svg_of_any_size(String size) throws IOException {
+        String svg = """
+                <?xml version='1.0'?><!DOCTYPE svg PUBLIC '-//W3C//DTD SVG 1.1//EN' 'http://127.0.0.1:9/svg11.dtd'>
+                <svg xmlns='http://www.w3.org/2000/svg' %s><text font-size='1'>Hidden</text>
+                <rect width='2' height='1' fill='white'/><rect x='1' width='1' height='1'/></svg>""".formatted(size);
+
+        assertThat(describe(thumbnail(svg.getBytes(UTF_8)))).isEqualTo("96x48 white black");
     }
 
     @Test

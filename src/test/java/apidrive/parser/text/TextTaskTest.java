@@ -34,6 +34,27 @@ class TextTaskTest extends TextFixture {
         assertThat(textOf(PLAIN, "Résumé\t5 €\r\n  next".getBytes(charset))).isEqualTo("Résumé\t5 €\n  next");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            windows-1252 | Grüße
+            windows-1252 | proclamâmes
+            windows-1252 | São João não é
+            windows-1250 | Faktura za usługi, płatność w ciągu 14 dni
+            ISO-8859-2   | Zażółć gęślą jaźń, proszę o płatność
+            windows-1251 | Счёт за электричество, январь
+            KOI8-R       | Счёт за электричество, январь
+            ISO-8859-7   | Λογαριασμός ρεύματος για τον Ιανουάριο
+            Shift_JIS    | 電気料金の請求書です。
+            GBK          | 这是一月份的电费账单。
+            UTF-16BE     | Plain words only
+            """)
+    void guesses_older_encodings_also_after_a_long_plain_beginning(String charset, String line) throws IOException {
+        String late = "id;name\n".repeat(20_000) + line;
+
+        assertThat(textOf(PLAIN, line.getBytes(charset))).isEqualTo(line);
+        assertThat(textOf(PLAIN, late.getBytes(charset)).lines().toList().getLast()).isEqualTo(line);
+    }
+
     @Test
     void drops_the_byte_order_mark_and_control_characters() throws IOException {
         String line = "a".repeat(200);
