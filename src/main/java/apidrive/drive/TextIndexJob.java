@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 import apidrive.common.job.Job;
 import apidrive.common.sql.Database;
@@ -16,6 +17,8 @@ import apidrive.directory.files.index.TextQueue;
 import apidrive.directory.files.version.FileVersion;
 import apidrive.drive.preview.Texts;
 import apidrive.parser.UnreadableFile;
+import apidrive.parser.text.TextFormat;
+import com.google.common.base.CharMatcher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,7 +76,7 @@ public final class TextIndexJob implements Job {
         List<Result> results = new ArrayList<>();
         long bytes = 0;
         for (TextQueue.Item item : batch.items()) {
-            Result result = read(batch.spaceName(), item, bytes < batch.room() && disk.mayGrow());
+            Result result = read(batch, item, bytes < batch.room() && disk.mayGrow());
             results.add(result);
             bytes += result.bytes();
             if (bytes >= TURN_BYTES || System.nanoTime() - end >= 0) {
@@ -83,14 +86,23 @@ public final class TextIndexJob implements Job {
         return results;
     }
 
-    private Result read(String space, TextQueue.Item item, boolean hasRoom) {
+    private Result read(TextQueue.Batch batch, TextQueue.Item item, boolean hasRoom) {
         if (item.isIndexed()) {
-            return new Result(item, Outcome.UNCHANGED);
+            return item.isOutdated() && hasRoom ? renew(batch, item) : new Result(item, Outcome.UNCHANGED);
         }
         if (item.format().isEmpty()) {
             return new Result(item, Outcome.NO_DOCUMENT);
         }
-        return hasRoom ? parse(space, item) : new Result(item, Outcome.POSTPONED);
+        return hasRoom ? parse(batch.spaceName(), item) : new Result(item, Outcome.POSTPONED);
+    }
+
+    /** Makes new words from the indexed text. Reads only a file whose encoding may have been guessed wrongly. */
+    private Result renew(TextQueue.Batch batch, TextQueue.Item item) {
+        Optional<String> text = index.text(batch.space(), item.entry());
+        boolean isGuessed = Set.of(TextFormat.PLAIN, TextFormat.HTML).contains(item.format().orElseThrow())
+                && !CharMatcher.ascii().matchesAllOf(text.orElse(""));
+        Result parsed = isGuessed ? parse(batch.spaceName(), item) : new Result(item, Outcome.UNCHANGED);
+        return parsed.text().isPresent() ? parsed : Result.parsed(item, text);
     }
 
     private Result parse(String space, TextQueue.Item item) {

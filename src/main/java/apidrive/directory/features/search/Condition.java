@@ -79,7 +79,8 @@ public final class Condition {
             throw MALFORMED.because("a pattern has at most " + MAX_PATTERN + " characters");
         }
         // A backslash that escapes nothing stands for itself.
-        return indexedNameIsLike(List.of(Spelling.normalize(pattern).replaceAll("\\\\([%_\\\\])|(\\\\)", "\\\\$1$2")));
+        return indexedNameIsLike(List.of(Spelling.all(pattern).stream()
+                .map(spelling -> spelling.replaceAll("\\\\([%_\\\\])|(\\\\)", "\\\\$1$2")).toList()));
     }
 
     /** Finds the files and folders that have exactly this name. Throws MALFORMED. */
@@ -88,7 +89,7 @@ public final class Condition {
         return new Condition("rtrim(found.key, '/') = ?", name);
     }
 
-    private static Condition indexedNameIsLike(List<String> patterns) {
+    private static Condition indexedNameIsLike(List<List<String>> patterns) {
         return new Condition(
                 "(SELECT ? FROM directory.search_name WHERE space = found.space AND entry = found.entry) IS TRUE",
                 NameSource.nameIsLike(patterns));

@@ -26,13 +26,17 @@ record NameSource(Connection connection, Query query, Scope scope) implements So
     /** A step is worth more than the length of any name. */
     private static final String ADD_WORD =
             "? + CASE WHEN words LIKE ? THEN 20000 WHEN words LIKE ? THEN 10000 ELSE 0 END";
+    /** Never null, so that it can be negated. */
+    private static final String IS_LIKE = "name LIKE ? OR other_name IS NOT NULL AND other_name LIKE ?";
     private static final int SPARE = 50;  // candidates that may prove outdated without costing a second scan
     private static final Comparator<Candidate> BEST_FIRST = Comparator.comparing(Candidate::after,
             Comparator.comparingLong(Cursor::score).thenComparingLong(Cursor::entry).reversed());
 
-    /** The condition that a row of {@code search_name} fits all patterns. LIKE ALL would use no index. */
-    static Fragment nameIsLike(List<String> patterns) {
-        return Fragment.all(patterns.stream().map(pattern -> Fragment.of("name LIKE ?", pattern)));
+    /** The condition that a row of {@code search_name} fits a pattern of each term. LIKE ALL would use no index. */
+    static Fragment nameIsLike(List<List<String>> terms) {
+        return Fragment.all(terms.stream().map(patterns -> Fragment.of("(?)", patterns.stream()
+                .map(pattern -> Fragment.of(IS_LIKE, pattern, pattern))
+                .reduce((left, right) -> Fragment.of("? OR ?", left, right)).orElseThrow())));
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.directory.base.identity.Account;
+import apidrive.directory.files.index.words.Spelling;
 
 /** Finds the people and groups to share with, by what a person types. Case and accents do not count. Thread-safe. */
 public final class Recipients {
@@ -26,8 +27,10 @@ public final class Recipients {
     private static final String SEARCH = """
             SELECT account, name, display_name, is_group, is_exact
               FROM directory.account,
-                   regexp_replace(normalize(display_name, NFD), '%s', '', 'g') AS plain,
-                   concat_ws(' ', name, plain, email) AS texts,
+                   regexp_replace(normalize(display_name, NFD), '%1$s', '', 'g') AS plain,
+                   replace(replace(normalize(display_name, NFD), 'ß', 'ss'), 'œ', 'oe') AS spelled,
+                   concat_ws(' ', name, plain, email, regexp_replace(spelled, '(?<=[aouAOU])\\u0308', 'e', 'g'),
+                             regexp_replace(spelled, '%1$s|(?<=[aouAOU])e(?=\\w\\w)', '', 'g')) AS texts,
                    LATERAL (SELECT ? AS whole) AS given,
                    LATERAL (SELECT name ~ whole OR (email ~ whole) IS TRUE OR plain ~ whole AND plain !~ '@'
                                 AS is_exact) AS compared
@@ -54,11 +57,11 @@ public final class Recipients {
         if (text.length() > MAX_LENGTH || text.indexOf(0) >= 0) {
             throw MALFORMED.because("the text to search for must have at most " + MAX_LENGTH + " characters");
         }
-        List<String> words = Stream.of(Normalizer.normalize(text, Normalizer.Form.NFD).replaceAll(ACCENTS, "")
-                .strip().split("\\s+")).limit(MAX_WORDS).map(Recipients::anyCase).toList();
-        return database.autocommit(connection -> Sql.rows(connection, SEARCH, Recipients::recipient,
-                "^" + String.join(" +", words) + "$", Sql.array(connection, "text", words, word -> word),
-                Sql.array(connection, "text", words, word -> " " + word), MAX_FOUND));
+        List<String> words = Stream.of(text.strip().split("\\s+")).limit(MAX_WORDS).toList();
+        String whole = words.stream().map(Recipients::anyCase).collect(Collectors.joining(" +", "^", "$"));
+        return database.autocommit(connection -> Sql.rows(connection, SEARCH, Recipients::recipient, whole,
+                Sql.array(connection, "text", words, Recipients::anySpelling),
+                Sql.array(connection, "text", words, word -> " " + anySpelling(word)), MAX_FOUND));
     }
 
     /**
@@ -95,10 +98,16 @@ public final class Recipients {
                 Sql.array(connection, "text", names, name -> Account.parseName(name).orElse(null)));
     }
 
+    private static String anySpelling(String word) {
+        return Stream.concat(Stream.of(word), Spelling.all(word).stream()).map(Recipients::anyCase)
+                .collect(Collectors.joining("|", "(?:", ")"));
+    }
+
     /** Returns a regular expression that lists the cases of each letter, so the database's locale does not matter. */
     private static String anyCase(String text) {
-        return text.codePoints().mapToObj(point -> "[\\U%08X\\U%08X\\U%08X]"
-                .formatted(point, Character.toLowerCase(point), Character.toUpperCase(point)))
+        return Normalizer.normalize(text, Normalizer.Form.NFD).replaceAll(ACCENTS, "").codePoints()
+                .mapToObj(point -> "[\\U%08X\\U%08X\\U%08X]"
+                        .formatted(point, Character.toLowerCase(point), Character.toUpperCase(point)))
                 .collect(Collectors.joining());
     }
 

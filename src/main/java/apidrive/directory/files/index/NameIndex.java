@@ -39,12 +39,13 @@ public final class NameIndex {
                AND EXISTS (SELECT FROM directory.searchable_space WHERE space = ?)""";
     private static final String SAVE = """
             INSERT INTO directory.search_name AS saved
-                   (space, entry, parent, name, words, type, modified_by, size, modified)
+                   (space, entry, parent, name, words, type, modified_by, size, modified, other_name)
             SELECT ?, * FROM unnest(?::bigint[], ?::bigint[], ?::text[], ?::text[], ?::text[], ?::uuid[], ?::bigint[],
-                                    ?::bigint[])
+                                    ?::bigint[], ?::text[])
                 ON CONFLICT (space, entry) DO UPDATE
-               SET (parent, name, words, type, modified_by, size, modified) = (excluded.parent, excluded.name,
-                   excluded.words, excluded.type, excluded.modified_by, excluded.size, excluded.modified)
+               SET (parent, name, words, type, modified_by, size, modified, other_name) = (excluded.parent, excluded.name,
+                   excluded.words, excluded.type, excluded.modified_by, excluded.size, excluded.modified,
+                   excluded.other_name)
              WHERE saved IS DISTINCT FROM excluded""";
     /** By address, because with stale statistics a list of entries could be compared with all rows of the space. */
     private static final String DELETE = """
@@ -52,7 +53,7 @@ public final class NameIndex {
                 SELECT (SELECT ctid FROM directory.search_name WHERE space = ? AND entry = id)
                   FROM unnest(?::bigint[]) AS given (id)))""";
 
-    private record Row(long entry, long parent, String name, Optional<FileType> type, Optional<UUID> modifiedBy,
+    private record Row(long entry, long parent, List<String> names, Optional<FileType> type, Optional<UUID> modifiedBy,
             Optional<Long> size, long modified) {
     }
 
@@ -82,21 +83,24 @@ public final class NameIndex {
 
     private static void save(Connection connection, int space, List<Row> rows) throws SQLException {
         Sql.run(connection, SAVE, space, Sql.array(connection, "bigint", rows, Row::entry),
-                Sql.array(connection, "bigint", rows, Row::parent), Sql.array(connection, "text", rows, Row::name),
-                Sql.array(connection, "text", rows, row -> Tokenizer.betweenBlanks(row.name())),
+                Sql.array(connection, "bigint", rows, Row::parent),
+                Sql.array(connection, "text", rows, row -> row.names().getFirst()),
+                Sql.array(connection, "text", rows, row -> Tokenizer.betweenBlanks(String.join(" ", row.names()))),
                 Sql.array(connection, "text", rows, row -> row.type().map(FileType::text).orElse(null)),
                 Sql.array(connection, "uuid", rows, row -> row.modifiedBy().orElse(null)),
                 Sql.array(connection, "bigint", rows, row -> row.size().orElse(null)),
-                Sql.array(connection, "bigint", rows, Row::modified));
+                Sql.array(connection, "bigint", rows, Row::modified),
+                Sql.array(connection, "text", rows, row -> row.names().size() > 1 ? row.names().getLast() : null));
     }
 
     private static Row row(ResultSet row) throws SQLException {
         String key = row.getString(3);
-        String normalized = Spelling.normalize(key.replace("/", ""));
-        String name = normalized.substring(0, Math.min(normalized.length(), MAX_LENGTH));
+        List<String> names = Spelling.all(key.replace("/", "")).stream()
+                .map(name -> name.substring(0, Math.min(name.length(), MAX_LENGTH))).toList();
         Optional<FileType> type = key.endsWith("/") ? Optional.of(FileType.FOLDER)
-                : FileType.ofFile(name, Objects.toString(row.getString(4), ""));
-        return new Row(row.getLong(1), row.getLong(2), name, type, Optional.ofNullable(row.getObject(5, UUID.class)),
-                Optional.ofNullable(row.getObject(6, Long.class)), row.getLong(7));
+                : FileType.ofFile(names.getFirst(), Objects.toString(row.getString(4), ""));
+        return new Row(row.getLong(1), row.getLong(2), names, type,
+                Optional.ofNullable(row.getObject(5, UUID.class)), Optional.ofNullable(row.getObject(6, Long.class)),
+                row.getLong(7));
     }
 }

@@ -22,6 +22,8 @@ public final class TextIndex {
     private static final String INSERT = """
             INSERT INTO directory.text_file (space, entry, bytes, tag, format, text, words)
             VALUES (?, ?, ?, ?, ?, ?, ?::tsvector)""";
+    private static final String TEXT =
+            "SELECT text FROM directory.text_file WHERE space = ? AND entry = ? AND text IS NOT NULL";
     private static final String COUNT_BYTES = "UPDATE directory.text_space SET bytes = bytes + ? WHERE space = ?";
     private static final String STATUS = """
             SELECT to_regclass('directory.search_name_by_trigram') IS NOT NULL,
@@ -96,6 +98,11 @@ public final class TextIndex {
             }
             return null;
         });
+    }
+
+    /** Returns the text that the index has of an entry. */
+    public Optional<String> text(int space, long entry) {
+        return database.first(TEXT, row -> row.getString(1), space, entry);
     }
 
     /** Counts the documents; beyond a few thousand, the numbers are estimated from a sample. */

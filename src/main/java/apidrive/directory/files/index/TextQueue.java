@@ -38,11 +38,11 @@ public final class TextQueue {
              WHERE has_text AND (SELECT true FROM directory.text_queue WHERE space = waiting.space AND %s LIMIT 1)
              ORDER BY space <= ?, space LIMIT 1""".formatted(IS_DUE);
     private static final String ITEMS = """
-            SELECT queued.entry, due_at, key, indexed_tag, indexed_format, current.*
+            SELECT queued.entry, due_at, key, indexed_tag, indexed_format, is_outdated, current.*
               FROM (SELECT * FROM directory.text_queue WHERE space = ? AND %s ORDER BY due_at DESC LIMIT ?) AS queued
               LEFT JOIN LATERAL (SELECT * FROM directory.entry
                                   WHERE space = queued.space AND entry = queued.entry LIMIT 1) AS page ON true
-              LEFT JOIN LATERAL (SELECT tag, format FROM directory.text_file
+              LEFT JOIN LATERAL (SELECT tag, format, is_outdated FROM directory.text_file
                                   WHERE space = queued.space AND entry = queued.entry AND text IS NOT NULL
                                   LIMIT 1) AS indexed (indexed_tag, indexed_format) ON true
               %s
@@ -59,12 +59,13 @@ public final class TextQueue {
     /**
      * An entry in the queue.
      *
-     * @param version   its current version; empty for a folder, and for a deleted file
-     * @param format    empty unless that version is likely to have text
-     * @param isIndexed whether the index has the text of that version in that format already, as after a move
+     * @param version    its current version; empty for a folder, and for a deleted file
+     * @param format     empty unless that version is likely to have text
+     * @param isIndexed  whether the index has the text of that version in that format already, as after a move
+     * @param isOutdated whether an earlier release has indexed it
      */
     public record Item(long entry, Instant dueAt, Optional<FileVersion> version, Optional<TextFormat> format,
-            boolean isIndexed) {
+            boolean isIndexed, boolean isOutdated) {
     }
 
     /** Entries of one space. {@code room} is the bytes that its index may still grow by; it can be negative. */
@@ -120,6 +121,7 @@ public final class TextQueue {
                 .flatMap(file -> TextFormat.of(file.label().fileName().orElse(""), file.label().plainType()));
         boolean isIndexed = format.isPresent() && format.get().name().equals(row.getString("indexed_format"))
                 && version.orElseThrow().object().tag().equals(row.getString("indexed_tag"));
-        return new Item(row.getLong(1), Instants.instant(row, 2), version, format, isIndexed);
+        return new Item(row.getLong(1), Instants.instant(row, 2), version, format, isIndexed,
+                row.getBoolean("is_outdated"));
     }
 }

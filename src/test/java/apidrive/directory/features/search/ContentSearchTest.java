@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -50,6 +51,48 @@ class ContentSearchTest {
         awaitIndex(ada);
 
         assertThat(ada.find("495000")).containsExactly("costs.xlsx");
+    }
+
+    @Test
+    void finds_each_spelling_of_an_umlaut() {
+        ada.write("1.txt", "Herr Mu\u0308ller");
+        ada.write("2.txt", "Herr Mueller");
+        ada.write("3.txt", "Herr Muller");
+        awaitIndex(ada);
+
+        assertThat(List.of("Müller", "Mueller", "Muller", "\"Herr Mueller\"", "\"Herr Müller\""))
+                .allSatisfy(text -> assertThat(ada.find(text)).containsOnly("1.txt", "2.txt", "3.txt"));
+        assertThat(ada.find("muel")).containsOnly("1.txt", "2.txt");
+    }
+
+    @Test
+    void finds_the_last_part_of_a_compound_but_not_in_english() {
+        ada.write("1.txt", "Hier ist die Rechnung, und sonst nichts");
+        ada.write("2.txt", "Ihre Stromrechnungen zur Brandschutztuer");
+        ada.write("3.txt", "The operation of the machine");
+        awaitIndex(ada);
+
+        assertThat(ada.find("Rechnung")).containsExactly("1.txt", "2.txt");
+        assertThat(ada.find("\"Rechnung\"")).containsExactly("1.txt");
+        assertThat(ada.find("ration")).isEmpty();
+        assertThat(ada.client().get("/api/drive/search?q=schutzt%C3%BCr").all("Entries.Passage.Text"))
+                .containsExactly("Ihre Stromrechnungen zur ", "Brandschutztuer");
+    }
+
+    @Test
+    void renews_the_words_that_an_earlier_release_has_indexed() throws IOException {
+        ada.client().put(ada.url("a.docx"), TestDocuments.word("<p><r><t>Gasrechnung</t></r></p>")).is(201);
+        ada.client().put(ada.url("b.txt"), "Счёт за электричество".getBytes("KOI8-R")).is(201);
+        awaitIndex(ada);
+        directory.update("""
+                WITH old AS (
+                    UPDATE directory.text_file
+                       SET is_outdated = true, words = '', text = CASE format WHEN 'PLAIN' THEN 'óÞ£Ô' ELSE text END
+                     WHERE space = (SELECT space FROM directory.space WHERE name = ?) RETURNING space, entry)
+                INSERT INTO directory.text_queue (space, entry, due_at) SELECT space, entry, 'epoch' FROM old""",
+                ada.name());
+
+        await().until(() -> ada.find("Rechnung").size() == 1 && ada.find("электричество").size() == 1);
     }
 
     @Test

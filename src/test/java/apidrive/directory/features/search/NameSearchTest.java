@@ -28,6 +28,7 @@ class NameSearchTest {
         spelled = Searcher.on(node);
         spelled.create("Re\u0301sume\u0301.pdf", "Überweisung.txt", "Meeting notes.md", "report_2026-final.pdf.bak",
                 "年度财务报告.xlsx", "Straße Łódź", "ΟΔΌΣ", "İSTANBUL ılık", "ＡＢＣ１２", "100%", "a\\b",
+                "Mu\u0308ller", "Koehler", "Schroder", "Pläne", "Baer", "Cœur", "poet values", "Stromrechnung",
                 Normalizer.normalize("회의록", Normalizer.Form.NFD));
     }
 
@@ -58,6 +59,18 @@ class NameSearchTest {
             %                   | 100%
             g_n                 |
             \\                  | a\\b
+            mueller             | Müller
+            MUELL*              | Müller
+            Köhler              | Koehler
+            kohler              | Koehler
+            Schroeder           | Schroder
+            plaene              | Pläne
+            Bär                 | Baer
+            coeur               | Cœur
+            oehler              | Koehler
+            pot                 |
+            valus               |
+            Rechnung            | Stromrechnung
             trash               |
             /                   |
             """)

@@ -178,6 +178,15 @@ class ShareLifeTest {
     }
 
     @Test
+    void people_are_found_by_each_spelling_of_their_names() {
+        admin.ok("POST", "/api/admin/accounts", "Name", "m1", "DisplayName", "Ina Müller-Weiß");
+        admin.ok("POST", "/api/admin/accounts", "Name", "m2", "DisplayName", "Udo Mueller-Weiss");
+
+        assertThat(List.of("Mueller", "M%C3%BCller", "muller", "weiss", "Wei%C3%9F")).allSatisfy(text ->
+                assertThat(ada.read("/api/drive/people?q=" + text)).contains("Ina", "Udo"));
+    }
+
+    @Test
     void people_are_found_by_any_part_of_their_names_or_address() {
         admin.ok("POST", "/api/admin/accounts", "Name", "tb", "DisplayName", "Tom Baker");
         admin.ok("POST", "/api/admin/accounts", "Name", "oz", "DisplayName", "Özge Shoemaker (Кадры)");

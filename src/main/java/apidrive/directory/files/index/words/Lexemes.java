@@ -1,6 +1,7 @@
 package apidrive.directory.files.index.words;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import apidrive.directory.files.index.words.Tokenizer.Token;
 
@@ -41,10 +43,11 @@ public final class Lexemes {
         Optional<Token> token = tokenizer.next();
         while (token.isPresent() && lexemes.bytes < MAX_BYTES) {
             Optional<Token> next = tokenizer.next();
-            lexemes.add(lexeme(token.get(), next));
+            lexemes.position = Math.min(lexemes.position + 1, LAST_POSITION);
+            lexemes(token.get(), next).forEach(lexemes::add);
             token = next;
         }
-        return lexemes.toVector();
+        return lexemes.toVector() + (Compounds.areLikelyIn(text) ? lexemes.endsOfWords() : "");
     }
 
     /** Returns operands of a {@code tsquery}. Each text that contains the phrase has them in a row. */
@@ -52,23 +55,32 @@ public final class Lexemes {
         List<Token> tokens = phrase.tokens();
         List<String> operands = new ArrayList<>();
         for (int i = 0; i < tokens.size() - 1; i++) {
-            operands.add(quoted(lexeme(tokens.get(i), Optional.of(tokens.get(i + 1)))));
+            operands.add(anyOf(lexemes(tokens.get(i), Optional.of(tokens.get(i + 1))).stream(), false));
         }
         Token last = tokens.getLast();
         boolean isInPair = last.isUnspaced() && tokens.size() > 1 && tokens.get(tokens.size() - 2).isUnspaced();
         if (!isInPair) {
-            operands.add(quoted(last.text()) + (phrase.isPrefix() || last.isUnspaced() ? ":*" : ""));
+            operands.add(anyOf(last.spellings().stream(), phrase.isPrefix() || last.isUnspaced()));
         }
         return operands;
     }
 
-    private static String lexeme(Token token, Optional<Token> next) {
-        return token.isUnspaced() ? token.text() + next.filter(Token::isUnspaced).map(Token::text).orElse("")
-                : token.text();
+    /** Returns the operands of a phrase, which also match the ends of {@link Compounds} where the phrase does. */
+    static List<String> operandsWithCompounds(Phrase phrase) {
+        return !phrase.mayBeLastPart() ? operands(phrase) : List.of(anyOf(phrase.words().getFirst().stream()
+                .flatMap(word -> Stream.concat(Stream.of(word), Compounds.prefixes(word))), true));
+    }
+
+    private static String anyOf(Stream<String> lexemes, boolean arePrefixes) {
+        return lexemes.map(lexeme -> quoted(lexeme) + (arePrefixes ? ":*" : "")).collect(joining(" | ", "(", ")"));
+    }
+
+    private static List<String> lexemes(Token token, Optional<Token> next) {
+        return token.isUnspaced() ? List.of(token.text() + next.filter(Token::isUnspaced).map(Token::text).orElse(""))
+                : token.spellings();
     }
 
     private void add(String lexeme) {
-        position = Math.min(position + 1, LAST_POSITION);
         int[] earlier = positions.get(lexeme);
         if (earlier == null) {
             bytes += lexeme.getBytes(UTF_8).length + COUNT_BYTES + POSITION_BYTES;
@@ -81,6 +93,13 @@ public final class Lexemes {
         } else {
             lacksPositions = true;
         }
+    }
+
+    /** They have no positions, and get only the room that the words leave. */
+    private String endsOfWords() {
+        return positions.keySet().stream().flatMap(word -> Compounds.lexeme(word).stream())
+                .takeWhile(end -> (bytes += end.length()) < MAX_BYTES)
+                .map(end -> " " + quoted(end)).collect(joining());
     }
 
     private String toVector() {

@@ -31,6 +31,7 @@ public record Passage(List<Part> parts) {
         List<Phrase> phrases = terms.phrases();
         int longest = phrases.stream().mapToInt(phrase -> phrase.tokens().size()).max().orElseThrow();
         Matches matches = new Matches(phrases.size());
+        boolean hasCompounds = Compounds.areLikelyIn(text);
         List<Token> recent = new ArrayList<>();
         Tokenizer tokenizer = new Tokenizer(text);
         for (Optional<Token> token = tokenizer.next(); token.isPresent(); token = tokenizer.next()) {
@@ -43,7 +44,7 @@ public record Passage(List<Part> parts) {
             recent.add(token.get());
             int earliest = Integer.MAX_VALUE;
             for (int phrase = 0; phrase < phrases.size(); phrase++) {
-                OptionalInt start = phrases.get(phrase).startIn(recent);
+                OptionalInt start = phrases.get(phrase).startIn(recent, hasCompounds);
                 if (start.isPresent()) {
                     matches.add(phrase, start.getAsInt());
                     earliest = Math.min(earliest, start.getAsInt());

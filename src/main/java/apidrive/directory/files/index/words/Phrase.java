@@ -21,23 +21,38 @@ record Phrase(List<Token> tokens, boolean isPrefix) {
                 new Phrase(tokens, !isQuoted && tokens.getLast().text().length() >= MIN_PREFIX));
     }
 
-    List<String> words() {
-        return tokens.stream().map(Token::text).toList();
+    List<List<String>> words() {
+        return tokens.stream().map(Token::spellings).toList();
+    }
+
+    /** Only one word without quotes also matches the end of {@link Compounds}. */
+    boolean mayBeLastPart() {
+        return isPrefix && tokens.size() == 1;
     }
 
     /** If the last tokens of {@code read} are this phrase, returns the index in the text at which it starts. */
-    OptionalInt startIn(List<Token> read) {
+    OptionalInt startIn(List<Token> read, boolean hasCompounds) {
         int first = read.size() - tokens.size();
         if (first < 0) {
             return OptionalInt.empty();
         }
         for (int i = tokens.size() - 1; i >= 0; i--) {
-            String found = read.get(first + i).text();
-            String wanted = tokens.get(i).text();
-            if (!(isPrefix && i == tokens.size() - 1 ? found.startsWith(wanted) : found.equals(wanted))) {
+            if (!matches(read.get(first + i), i, hasCompounds && mayBeLastPart())) {
                 return OptionalInt.empty();
             }
         }
         return OptionalInt.of(read.get(first).start());
+    }
+
+    private boolean matches(Token token, int index, boolean mayBeLastPart) {
+        for (String found : token.spellings()) {
+            for (String wanted : tokens.get(index).spellings()) {
+                if ((isPrefix && index == tokens.size() - 1 ? found.startsWith(wanted) : found.equals(wanted))
+                        || mayBeLastPart && Compounds.endsIn(found, wanted)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 }

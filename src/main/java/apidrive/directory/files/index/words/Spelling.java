@@ -1,7 +1,9 @@
 package apidrive.directory.files.index.words;
 
 import java.text.Normalizer;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.common.text.LowerCase;
@@ -19,6 +21,10 @@ public final class Spelling {
     private static final Map<String, String> REPLACED = Map.of("ø", "o", "ł", "l", "đ", "d", "ð", "d", "ħ", "h",
             "æ", "ae", "œ", "oe", "ß", "ss", "’", "'");
     private static final Pattern REPLACEABLE = Pattern.compile(String.join("|", REPLACED.keySet()));
+    private static final Pattern UMLAUT = Pattern.compile("(?i)([aou])\\u0308");
+    /** In shorter words, and in these places, an e is seldom part of an umlaut: poet, values, Steuer, frequent. */
+    private static final Pattern LONG_WORD = Pattern.compile("[a-z]{6,}");
+    private static final Pattern VOWEL_AND_E = Pattern.compile("(?<![aeiouq])([aou])e(?=[^aeiouy].)");
     private static final int LAST_ASCII = 127;
 
     private Spelling() {
@@ -36,6 +42,22 @@ public final class Spelling {
         String lower = LowerCase.of(UpperCase.of(plain));  // both, for the dotless i
         return Normalizer.normalize(REPLACEABLE.matcher(lower).replaceAll(found -> REPLACED.get(found.group())),
                 Normalizer.Form.NFC);
+    }
+
+    /**
+     * Returns the {@linkplain #normalize normalized} text, and then its second spelling if it has one. That is
+     * {@code mueller} for {@code Müller}, and {@code muller} for {@code Mueller}. Texts match if any spellings do.
+     */
+    public static List<String> all(String text) {
+        String first = normalize(text);
+        boolean isAscii = isAscii(text);
+        if (isAscii && !first.contains("ae") && !first.contains("oe") && !first.contains("ue")) {
+            return List.of(first);  // most words, for which the patterns would take most of the time
+        }
+        Matcher umlauts = UMLAUT.matcher(isAscii ? "" : Normalizer.normalize(text, Normalizer.Form.NFD));
+        String second = umlauts.find() ? normalize(umlauts.replaceAll("$1e"))
+                : LONG_WORD.matcher(first).replaceAll(word -> VOWEL_AND_E.matcher(word.group()).replaceAll("$1"));
+        return first.equals(second) ? List.of(first) : List.of(first, second);
     }
 
     private static boolean isAscii(String text) {

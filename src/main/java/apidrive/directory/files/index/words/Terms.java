@@ -28,8 +28,12 @@ public final class Terms {
             return !isQuoted && text.contains("*");
         }
 
-        String like() {
-            String literal = Spelling.normalize(text).replaceAll("[%_\\\\]", "\\\\$0");
+        List<String> likes() {
+            return Spelling.all(text).stream().map(this::like).toList();
+        }
+
+        private String like(String spelling) {
+            String literal = spelling.replaceAll("[%_\\\\]", "\\\\$0");
             String like = isQuoted ? literal : literal.replace('*', '%').replace('?', '_');
             return isPattern() ? like : "%" + like + "%";
         }
@@ -67,14 +71,14 @@ public final class Terms {
         return !phrases.isEmpty();
     }
 
-    /** Returns a LIKE pattern for each term, to compare with a {@linkplain Spelling#normalize normalized} name. */
-    public List<String> likeAllTerms() {
-        return terms.stream().map(Term::like).toList();
+    /** Returns for each term the LIKE patterns of its {@linkplain Spelling#all spellings}. */
+    public List<List<String>> likeAllTerms() {
+        return terms.stream().map(Term::likes).toList();
     }
 
     /** Returns the LIKE patterns of the terms with {@code *}, which also the name of a matching document must fit. */
-    public List<String> likePatternTerms() {
-        return terms.stream().filter(Term::isPattern).map(Term::like).toList();
+    public List<List<String>> likePatternTerms() {
+        return terms.stream().filter(Term::isPattern).map(Term::likes).toList();
     }
 
     /** Returns the words of each term that is no pattern, as {@link Tokenizer#betweenBlanks} writes them. */
@@ -85,7 +89,8 @@ public final class Terms {
 
     /** Returns a {@code tsquery} for documents with all words. */
     public String allWordsQuery() {
-        return tsquery(" & ", Integer.MAX_VALUE);
+        return phrases.stream().flatMap(phrase -> Lexemes.operandsWithCompounds(phrase).stream()).distinct()
+                .collect(Collectors.joining(" & "));
     }
 
     /**
@@ -96,7 +101,7 @@ public final class Terms {
         return tsquery(" & ", CLOSE_WORDS);
     }
 
-    /** Returns a {@code tsquery} for documents with any of the words. */
+    /** Returns a {@code tsquery} that ranks documents by their words. The end of a compound counts nothing. */
     public String anyWordQuery() {
         return tsquery(" | ", Integer.MAX_VALUE);
     }

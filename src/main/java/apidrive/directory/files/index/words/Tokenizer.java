@@ -24,21 +24,24 @@ public final class Tokenizer {
     private static final int FIRST_UNSPACED = 0xe00;  // Thai
     /** Many Japanese words end in one of these marks, which Unicode assigns to no script. */
     private static final String LONG_VOWELS = "ーｰ";
-    private static final int MAX_CACHED = 10_000;  // words: about 1 MB
+    private static final int MAX_CACHED = 10_000;  // words: about 2 MB
     private static final int ZERO_WIDTH_SPACE = 0x200b;
 
     /**
      * A word, or one character of an unspaced script.
      *
-     * @param text  in {@linkplain Spelling#normalize normalized} spelling
-     * @param start index of its first character in the original text
-     * @param end   index after its last character
+     * @param spellings as from {@link Spelling#all}
+     * @param start     index of its first character in the original text
+     * @param end       index after its last character
      */
-    record Token(String text, int start, int end, boolean isUnspaced) {
+    record Token(List<String> spellings, int start, int end, boolean isUnspaced) {
+        String text() {
+            return spellings.getFirst();
+        }
     }
 
     private final String text;
-    private final Map<String, String> spellings = new HashMap<>();
+    private final Map<String, List<String>> spellings = new HashMap<>();
     private int at;
 
     Tokenizer(String text) {
@@ -75,11 +78,11 @@ public final class Tokenizer {
     }
 
     /** Beyond ASCII, normalizing would take most of the time of a search, and a text repeats its words. */
-    private String normalize(String word) {
+    private List<String> normalize(String word) {
         if (spellings.size() == MAX_CACHED) {
             spellings.clear();
         }
-        return spellings.computeIfAbsent(word, Spelling::normalize);
+        return spellings.computeIfAbsent(word, Spelling::all);
     }
 
     private void skipWhile(IntPredicate isSkipped) {
