@@ -5,6 +5,7 @@ import { portion, time } from '../shared/format.js';
 import { button, iconButton } from '../shared/forms.js';
 import { helpFor } from '../shared/help.js';
 import { t } from '../shared/language.js';
+import { systemFilesText } from '../shared/transfer/drop.js';
 import { Rate } from '../shared/transfer/rate.js';
 
 const MAX_NOTES = 100;
@@ -15,7 +16,7 @@ export const isUnfinished = ({ state }) => ['queued', 'busy', 'asking'].includes
 
 export const total = (items, field) => items.reduce((sum, item) => sum + item[field], 0);
 
-/** Builds the tray in `parent`, and returns a function that shows the items in it. */
+/** Builds the tray in `parent`, and returns a function that shows the items and the number of system files. */
 export function createTray(parent, { cancel, retry, close }) {
   let unfinished = [];
   let failed = [];
@@ -23,6 +24,7 @@ export function createTray(parent, { cancel, retry, close }) {
   const rate = new Rate();
   const title = el('b');
   const about = el('small');
+  const hint = el('small', {}, t('To keep empty folders too, drag the folder here.'));
   const bar = el('progress', { 'aria-label': t('All uploads') });
   const notes = el('ul', { tabindex: 0, 'aria-label': t('Errors and warnings') });
   const spoken = el('p', { class: 'spoken', role: 'status' });
@@ -30,10 +32,11 @@ export function createTray(parent, { cancel, retry, close }) {
   const retryButton = button(t('Try again'), () => retry(failed));
   const closeButton = iconButton('remove', t('Close'), t('uploads'), close);
   const box = el('div', { class: 'upload-tray', role: 'group', 'aria-label': t('Uploads'), hidden: true },
-    el('div', {}, el('p', {}, title, about), cancelButton, retryButton, closeButton), bar, notes);
+    el('div', {}, el('p', {}, title, about, hint), cancelButton, retryButton, closeButton), bar, notes);
   parent.append(box, spoken);
 
   function showProgress(items) {
+    hint.hidden = true;
     const ended = items.length - unfinished.length;
     const size = total(items, 'size');
     const sent = size - total(unfinished, 'size') + total(unfinished, 'sent');
@@ -50,13 +53,15 @@ export function createTray(parent, { cancel, retry, close }) {
     announce(waiting ? about.textContent : t('Uploading'));
   }
 
-  function showResult(done, skipped, noted) {
+  function showResult(done, skipped, noted, systemFiles) {
     rate.reset();
     const [first = '', ...others] = [
       failed.length > 0 && failedText(failed),
       done.length > 0 && doneText(done),
       skipped.length > 0 && t('{count, plural, one {# file} other {# files}} skipped', { count: skipped.length }),
+      systemFiles > 0 && systemFilesText(systemFiles),
     ].filter(Boolean);
+    hint.hidden = !done.some(({ file }) => file.webkitRelativePath);
     title.textContent = first;
     about.textContent = others.join(' · ');
     announce(box.hidden ? '' : `${title.textContent}. ${noted[0]?.note ?? ''}`);
@@ -71,7 +76,7 @@ export function createTray(parent, { cancel, retry, close }) {
     }
   }
 
-  return (items) => {
+  return (items, systemFiles) => {
     clearTimeout(timer);
     unfinished = items.filter(isUnfinished);
     failed = items.filter(({ state }) => state === 'failed');
@@ -96,7 +101,7 @@ export function createTray(parent, { cancel, retry, close }) {
     if (isBusy) {
       showProgress(items);
     } else {
-      showResult(done, skipped, noted);
+      showResult(done, skipped, noted, systemFiles);
     }
   };
 }

@@ -4,7 +4,7 @@
 import { urlOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { Questions } from '../shared/transfer/conflict.js';
-import { UNREADABLE, droppedTree, fileInput, onDrop } from '../shared/transfer/drop.js';
+import { UNREADABLE, droppedTree, fileInput, onDrop, withoutSystemFiles } from '../shared/transfer/drop.js';
 import { Conflict, FileUpload, TRANSIENT } from '../shared/transfer/file-upload.js';
 import { portion, sentence } from '../shared/format.js';
 import { t } from '../shared/language.js';
@@ -41,9 +41,12 @@ export function createUploads({ tray, currentFolder, onChange, onStored }) {
   let queue = [];
   let timer = null;
   let running = 0;
+  let systemFiles = 0; // left out of the folders of the items
   const drawTray = createTray(tray, { cancel, retry: enqueue, close });
 
-  function add(folder, files) {
+  function add(folder, tree) {
+    const { files, systemFiles: leftOut } = withoutSystemFiles(tree);
+    systemFiles = leftOut + (items.some(isUnfinished) ? systemFiles : 0);
     const questions = new Questions({ isMany: files.length > 1, me: account.name });
     const added = files.map(({ path, file }) => ({
       file,
@@ -139,7 +142,7 @@ export function createUploads({ tray, currentFolder, onChange, onStored }) {
   function redraw() {
     clearTimeout(timer);
     timer = null;
-    drawTray(items);
+    drawTray(items, systemFiles);
     onChange();
   }
 

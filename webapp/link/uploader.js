@@ -2,7 +2,8 @@
 
 import { el } from '../shared/dom.js';
 import { Questions } from '../shared/transfer/conflict.js';
-import { UNREADABLE, droppedTree, fileInput, onDrop } from '../shared/transfer/drop.js';
+import { UNREADABLE, droppedTree, fileInput, onDrop, systemFilesText,
+  withoutSystemFiles } from '../shared/transfer/drop.js';
 import { Conflict, FileUpload } from '../shared/transfer/file-upload.js';
 import { bytes, sentence } from '../shared/format.js';
 import { button, field } from '../shared/forms.js';
@@ -59,10 +60,13 @@ export function uploader(url, rights, label, onAdded) {
       rows: el('ul', { class: 'rows', id: 'upload-rows' }),
       summary: el('p', { class: 'soft', hidden: true }),
       done: 0,
+      systemFiles: 0,
       added: [],
     };
   const isFolder = url.endsWith('/');
-  const receive = (files) => {
+  const receive = (tree) => {
+    const { files, systemFiles } = withoutSystemFiles(tree);
+    list.systemFiles += systemFiles;
     const questions = new Questions({ isMany: files.length > 1, mayKeepBoth: isFolder });
     const uploads = files.map(({ path, file }, index) => ({
       file,
@@ -150,7 +154,7 @@ async function ask(upload, conflict) {
 
 function finish({ file, path, transfer, row, onAdded, list }) {
   const outcome = transfer.path === path ? t('Added') : t('Added as “{name}”', { name: transfer.path });
-  row.end('done', `${outcome} · ${bytes(file.size)}`);
+  row.end('done', path.endsWith('/') ? outcome : `${outcome} · ${bytes(file.size)}`);
   row.warn(pathWarning(path));
   row.actions();
   list.done++;
@@ -161,13 +165,14 @@ function finish({ file, path, transfer, row, onAdded, list }) {
   onAdded?.();
 }
 
-/** Counts the files if there are more than the list shows. */
-function summarize({ summary, done }) {
+/** Counts the files if there are more than the list shows, or if system files were left out. */
+function summarize({ summary, done, systemFiles }) {
   const waiting = queue.length + running;
-  summary.hidden = done + waiting <= MAX_ROWS;
+  summary.hidden = done + waiting <= MAX_ROWS && systemFiles === 0;
   summary.textContent = [
     t('{count, plural, one {# file} other {# files}} added', { count: done }),
     waiting > 0 && t('{count} to go', { count: waiting }),
+    systemFiles > 0 && systemFilesText(systemFiles),
   ].filter(Boolean).join(' · ');
 }
 

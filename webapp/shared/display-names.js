@@ -24,11 +24,7 @@ export const placeOf = ({ Space, Path }) => `${displayName(Space) ?? t('(deleted
 /** Whether a row of the log is the beginning, change or end of a share. */
 export const isShareChange = ({ Action, Detail }) => ['share', 'unshare'].includes(Action) && Boolean(Detail);
 
-/** Turns the detail of such a row, its kind, recipient and rights, into "with Ada Lovelace" or "by a link". */
-export const sharedWith = (detail) =>
-  ({ link: 'by a link', everybody: 'with everyone', bucket: 'as an S3 bucket' })[detail.split(' ')[0]]
-    ?? `with ${displayName(recipientIn(detail))}`;
-
+/** The short name of the recipient in the detail of such a row, which has its kind, recipient and rights. */
 export const recipientIn = (detail) => /^\w+ (.*) \[/.exec(detail)?.[1];
 
 /** Asks for the display names that are not known yet. If that fails, the page shows the short names. */

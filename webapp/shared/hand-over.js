@@ -21,7 +21,7 @@ export function linkList(legend, links, isTicked = ({ IsLowRisk }) => IsLowRisk)
       id: link.Id,
       isTicked: isTicked(link),
       label: link.Path === '' ? t('All files of {name}', { name: displayName(link.Space) }) : placeOf(link),
-      hints: [[grantOf(link), t('by {name}', { name: displayName(link.CreatedBy) })].join(' · ')],
+      hints: [[grantOf(link), t('by {name}', { name: link.CreatedBy })].join(' · ')],
     })));
   element.firstChild.after(
     el('p', { class: 'soft' },

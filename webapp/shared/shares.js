@@ -23,6 +23,7 @@ const USUAL_RIGHTS = {
   'see read': t('can see and download'),
   'see read add': t('can see, download and add'),
   'see read change': t('can see, download and change'),
+  'see read delete': t('can see, download and delete'),
   'see read add change': t('can see, download, add and change'),
   'see read change delete': t('can see, download, change and delete'),
   'see read add change delete': t('can see, download, add, change and delete'),
@@ -30,10 +31,10 @@ const USUAL_RIGHTS = {
 const AUDIENCES = new Map([['everybody', t('Anyone')], ['all accounts', t('All accounts')], [null, t('S3 clients')]]);
 /** The badge and the explanation of each state in which a share gives no access. */
 const PROBLEMS = {
-  stopped: [t('Stopped'), ({ CreatedBy }) => t('{name} may no longer share this', { name: displayName(CreatedBy) })],
+  stopped: [t('Stopped'), ({ CreatedBy }) => t('{name} may no longer share this', { name: CreatedBy })],
   forbidden: [
     t('Stopped'),
-    ({ CreatedBy }) => t('administrators do not allow links of {name}', { name: displayName(CreatedBy) }),
+    ({ CreatedBy }) => t('administrators do not allow links of {name}', { name: CreatedBy }),
   ],
   ended: [t('Ended'), ({ EndsAt }) => t('ended on {time}', { time: exactTime(EndsAt) })],
   'used-up': [

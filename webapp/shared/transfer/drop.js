@@ -5,7 +5,14 @@ import { t } from '../language.js';
 
 export const UNREADABLE = t('The browser cannot read this. Choose it again.');
 
-/** A hidden input whose click opens the browser's dialog. Calls `receive` with {path, file} for each chosen file. */
+/** Windows and macOS put such files into folders by themselves. */
+const SYSTEM_FILE = /\/(thumbs\.db|desktop\.ini|\.ds_store)$/i;
+
+/**
+ * A hidden input whose click opens the browser's dialog. Calls `receive` with {path, file} for each chosen file.
+ * Such an input hides empty folders. showDirectoryPicker shows them, but silently hides files with names such as
+ * "10:30.txt" or "site.url", which is worse.
+ */
 export function fileInput(attributes, receive) {
   return el('input', {
     type: 'file',
@@ -63,6 +70,31 @@ export async function droppedTree(transfer) {
   return (await Promise.all(trees)).flat();
 }
 
+/**
+ * Leaves out the system files inside folders. A folder that has nothing else stays, as an empty one. Returns {files,
+ * systemFiles}: the others, and the number of those left out.
+ */
+export function withoutSystemFiles(tree) {
+  const files = tree.filter(({ path }) => !SYSTEM_FILE.test(path));
+  const folders = new Set(
+    tree.filter(({ path }) => SYSTEM_FILE.test(path)).map(({ path }) => path.replace(SYSTEM_FILE, '/')),
+  );
+  const above = (path) => Array.from(path.matchAll(/\//g), ({ index }) => path.slice(0, index + 1));
+  const implied = new Set([
+    ...files.flatMap(({ path }) => above(path)),
+    ...[...folders].flatMap((path) => above(path).slice(0, -1)),
+  ]);
+  return {
+    files: [...files, ...[...folders].filter((path) => !implied.has(path)).map(emptyFolder)],
+    systemFiles: tree.length - files.length,
+  };
+}
+
+export const systemFilesText = (count) =>
+  t('{count, plural, one {# system file} other {# system files}} skipped', { count });
+
+const emptyFolder = (path) => ({ path, file: new Blob() });
+
 async function walk(entry, path) {
   try {
     if (entry.isFile) {
@@ -74,7 +106,7 @@ async function walk(entry, path) {
     for (let entries = await nextEntries(); entries.length > 0; entries = await nextEntries()) {
       trees.push(...await Promise.all(entries.map((child) => walk(child, `${path}/${child.name}`))));
     }
-    return trees.length > 0 ? trees.flat() : [{ path: `${path}/`, file: new Blob() }];
+    return trees.length > 0 ? trees.flat() : [emptyFolder(`${path}/`)];
   } catch {
     return [{ path, file: null }];
   }

@@ -1,7 +1,7 @@
 // A file in a list: its name, its progress, and the available actions.
 
 import { el } from '../dom.js';
-import { fileTile, icon as iconOf } from '../icons.js';
+import { fileTile, folderTile, icon as iconOf } from '../icons.js';
 import { Rate } from './rate.js';
 import { bytes, portion, time } from '../format.js';
 import { t } from '../language.js';
@@ -19,7 +19,7 @@ export class Row {
   constructor(name, length) {
     this.name = name;
     this.#length = length;
-    this.root = el('li', {}, fileTile(name),
+    this.root = el('li', {}, name.endsWith('/') ? folderTile() : fileTile(name),
       el('div', {}, el('a', { class: 'named' }, name), el('progress', { max: 1, value: 0, 'aria-label': name }),
         el('small', {}, el('span'), el('span', { class: 'wide', 'aria-hidden': 'true' }))),
       el('div', { class: 'actions' }));

@@ -1,11 +1,16 @@
 // Searches and exports the log of changes: who did what with which file, and when.
 
-import { displayName, isShareChange, placeOf, sharedWith } from '../../../shared/display-names.js';
+import { displayName, isShareChange, placeOf, recipientIn } from '../../../shared/display-names.js';
 import { actorName } from '../../../shared/rewind/actor.js';
 import { sourceOf, undoSinceButton } from '../../../shared/rewind/offers.js';
 import { el, intro } from '../../dom.js';
 import { loggedAt } from '../../format.js';
 import { logCard } from './log-card.js';
+
+/** Turns the detail of a change of a share into "with Ada Lovelace" or "by a link". */
+const sharedWith = (detail) =>
+  ({ link: 'by a link', everybody: 'with everyone', bucket: 'as an S3 bucket' })[detail.split(' ')[0]]
+    ?? `with ${displayName(recipientIn(detail))}`;
 
 const ACTIONS = {
   '': 'Any',

@@ -203,9 +203,10 @@ public final class LinkHandler extends FileRoutes {
         Share share = link.share();
         FilePath path = requested.isFolder() ? share.path() : requested;
         Document info = path.isFolder()
-                ? new Document().with("Name", path.isTop() ? path.space() : path.name()).with("Kind", "folder")
+                ? new Document().with("Name", links.folderName(link)).with("Kind", "folder")
                 : file(path, drive);
-        return info.with("SharedBy", share.createdBy()).with("Rights", share.rights().texts())
+        return info.with("SharedBy", share.creator().isPresent() ? share.createdBy() : null)
+                .with("Rights", share.rights().texts())
                 .with("EndsAt", share.endsAt().orElse(null))
                 .with("Note", share.presentation().note()).with("HidesDownload", share.presentation().hidesDownload())
                 .with("DownloadsLeft", links.downloadsLeft(link).orElse(null));

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -53,6 +52,8 @@ class DriveUploadsIT extends PageFixture {
         Files.createDirectories(trip.resolve("Day 1/Empty"));
         Files.writeString(trip.resolve("Day 1/#1.txt"), "one");
         Files.writeString(trip.resolve("when?.txt"), "two");
+        Files.writeString(trip.resolve(".DS_Store"), "by macOS");
+        Files.writeString(Files.createDirectory(trip.resolve("Day 2")).resolve("Thumbs.db"), "by Windows");
         open(node.uri("/"), "Dropped");
 
         drag("dragEnter", trip);
@@ -61,10 +62,35 @@ class DriveUploadsIT extends PageFixture {
         drag("dragOver", trip);
         drag("drop", trip);
 
-        assertThat(awaitTray("3 items uploaded")).contains("when?.txt", "Windows cannot store a name with “?”");
+        assertThat(awaitTray("4 items uploaded"))
+                .contains("2 system files skipped", "when?.txt", "Windows cannot store a name with “?”");
+        assertThat(mara.read(FILES + "Dropped/Trip/")).doesNotContain(".DS_Store");
+        assertThat(mara.read(FILES + "Dropped/Trip/Day%202/")).doesNotContain("Thumbs.db");
         assertThat(mara.read(FILES + "Dropped/Trip/Day%201/%231.txt")).isEqualTo("one");
         assertThat(mara.read(FILES + "Dropped/Trip/when%3F.txt")).isEqualTo("two");
         assertThat(mara.status("GET", FILES + "Dropped/Trip/Day%201/Empty/")).isEqualTo(200);
+    }
+
+    @Test
+    void a_folder_dropped_on_a_link_keeps_its_empty_folders() throws IOException {
+        Path bid = folder.resolve("Bid");
+        Files.createDirectories(bid.resolve("Plans"));
+        Files.writeString(bid.resolve("desktop.ini"), "by Windows");
+        mara.status("PUT", FILES + "Bids/");
+        browser.clearLogsAndOpen(node.uri(createLink(mara, "mara/Bids/", "Rights", List.of("add"))));
+        browser.type("sender", "Guest");
+
+        List.of("dragEnter", "dragOver", "drop").forEach(step -> drag(step, bid));
+
+        browser.awaitText("1 system file skipped");
+        assertThat(mara.read(FILES + "Bids/Bid/")).contains("Plans").doesNotContain("desktop.ini");
+    }
+
+    @Test
+    void a_link_to_all_files_shows_no_short_name() {
+        browser.clearLogsAndOpen(node.uri(createLink(jonas, "jonas/", "Rights", List.of("add"))));
+
+        assertThat(browser.text()).contains("the folder “Jonas Berg”").doesNotContain("jonas");
     }
 
     @Test
@@ -127,7 +153,7 @@ class DriveUploadsIT extends PageFixture {
         browser.tick("Do the same");
         browser.click("Replace");
 
-        browser.awaitText("Jonas Berg changed this file in the meantime");
+        browser.awaitText("in the meantime. Jonas Berg changed this file");
         browser.awaitElement(By.cssSelector("dialog :focus")).sendKeys(Keys.ESCAPE);
         assertThat(awaitTray("1 file uploaded")).contains("1 file skipped");
         assertThat(mara.read(FILES + "Later/a.txt")).isEqualTo("by Mara");
@@ -153,7 +179,7 @@ class DriveUploadsIT extends PageFixture {
             assertThat(sent).hasValue(0);
 
             browser.click("Replace");
-            browser.awaitText("Jonas Berg changed this file in the meantime");
+            browser.awaitText("in the meantime. Jonas Berg changed this file");
             browser.click("Keep both");
 
             awaitTray("1 file uploaded");
@@ -343,11 +369,6 @@ class DriveUploadsIT extends PageFixture {
     private static void open(URI server, String name) {
         mara.status("PUT", FILES + name + "/");
         browser.clearLogsAndOpen(server.resolve("/drive/#files/mara/" + name + "/"));
-    }
-
-    private static void drag(String step, Path path) {
-        browser.driver.executeCdpCommand("Input.dispatchDragEvent", Map.of("type", step, "x", 600, "y", 400, "data",
-                Map.of("items", List.of(), "files", List.of(path.toString()), "dragOperationsMask", 1)));
     }
 
     private static String awaitTray(String words) {

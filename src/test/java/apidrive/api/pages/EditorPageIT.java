@@ -39,7 +39,7 @@ class EditorPageIT extends DrivePageFixture {
         jonas.write(FILES + "Both/plan.md", "his text");
 
         browser.click("Save");
-        browser.awaitText("changed this file in the meantime");
+        browser.awaitText("The file has changed in the meantime");
         browser.click("Keep both");
         browser.awaitText("Your text is saved as “plan (2).md”");
         browser.assertFitsAndIsAccessible("editor-conflict");

@@ -78,6 +78,9 @@ class EncryptedPagesIT extends PageFixture {
         browser.awaitText("My files › secret-folder");
         browser.click("Move here");
         browser.awaitText("1 folder · 1 file");
+        Path empty = Files.createDirectory(folder.resolve("secret-empty"));
+        List.of("dragEnter", "dragOver", "drop").forEach(step -> drag(step, empty));
+        browser.awaitText("2 folders · 1 file");
 
         Computer computer = Computer.login(folder, node.uri(""), "mara");
         computer.ok(computer.encryption(PASSWORD, "unlock"));
@@ -115,9 +118,9 @@ class EncryptedPagesIT extends PageFixture {
         browser.awaitText("secret-edit secret-answer");
         browser.click("Close");
         act("b.txt", "Delete");
-        browser.awaitText("1 folder · 3 files");
+        browser.awaitText("2 folders · 3 files");
         browser.click("Undo");
-        browser.awaitText("1 folder · 4 files");
+        browser.awaitText("2 folders · 4 files");
         Instant beforeDeletion = node.now();
         act("secret-folder", "Delete");
         browser.awaitText("moved to the trash");
@@ -182,7 +185,7 @@ class EncryptedPagesIT extends PageFixture {
         jonas.ok(jonas.encryption(PASSWORD, "start", "drive:@family/"));
         jonas.ok("mkdir", "drive:@family/Holidays");
         browser.choose("#upload-files", Files.writeString(folder.resolve("secret-stale.txt"), "secret-text"));
-        browser.awaitText("Open this space in the sidebar");
+        browser.awaitText("Open them in the sidebar");
         assertThat(browser.driver.manage().logs().get(LogType.PERFORMANCE).getAll()).isNotEmpty()
                 .noneMatch(entry -> entry.getMessage().contains("secret-stale"));
         browser.driver.navigate().refresh();

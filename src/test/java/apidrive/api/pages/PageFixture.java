@@ -3,6 +3,8 @@ package apidrive.api.pages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 import apidrive.app.Shared;
@@ -37,6 +39,12 @@ abstract class PageFixture {
         byte[] bytes = new byte[length];
         new Random(seed).nextBytes(bytes);
         return Files.write(folder.resolve(name), bytes);
+    }
+
+    /** Drags a file or folder from outside the browser. {@code step} is dragEnter, dragOver or drop. */
+    static void drag(String step, Path path) {
+        browser.driver.executeCdpCommand("Input.dispatchDragEvent", Map.of("type", step, "x", 600, "y", 400, "data",
+                Map.of("items", List.of(), "files", List.of(path.toString()), "dragOperationsMask", 1)));
     }
 
     static void delay(int milliseconds) {

@@ -15,6 +15,7 @@ import apidrive.common.gate.Admission;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
+import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Subjects;
 import apidrive.directory.base.secret.Argon2Hash;
@@ -93,6 +94,13 @@ public final class Links {
         return throttle.attempt("link " + open.share().id(), password, client, request,
                 () -> open.link().passwordHash().filter(hash -> Argon2Hash.matches(hash, password))
                         .map(hash -> Argon2Hash.isCurrent(hash) ? open : rehash(open, hash, Argon2Hash.of(password))));
+    }
+
+    /** Returns the name of the shared folder. The top folder has the display name of its account or group. */
+    public String folderName(Open open) {
+        FilePath path = open.share().path();
+        return path.isTop() ? database.autocommit(connection -> Recipients.displayName(connection, path.space()))
+                : path.name();
     }
 
     /** Returns how many whole files can still be downloaded; empty if the link has no limit. */

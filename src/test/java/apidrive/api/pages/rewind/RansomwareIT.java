@@ -76,7 +76,7 @@ class RansomwareIT {
             browser.open(node.uri("/drive/"));
             browser.type("name", "ada", Keys.TAB, PASSWORD, Keys.ENTER);
             click(browser, "News: 1");
-            click(browser, "The device “" + LAPTOP + "” of ada has overwritten or deleted more than 50 files");
+            click(browser, "ada · The device “" + LAPTOP + "” has overwritten or deleted more than 50 files");
             browser.awaitText("1 item was also changed by another person or device");
             browser.screenshot("ransomware-preview");
             click(browser, "Disconnect and undo");
