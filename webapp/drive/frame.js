@@ -122,7 +122,7 @@ function folderButtons(currentView, uploads) {
   return [
     mayShare(folder) && folder.Path !== '' && forFolder(t('Share folder'), 'link', share),
     folder.Path === '' && isOwn(folder) && folder.Space !== account.name
-    && forFolder('Members', 'people', ({ Space }) => showMembers(Space)),
+    && forFolder(t('Members'), 'people', ({ Space }) => showMembers(Space)),
     isEncrypted(folder)
     && forFolder(t('Encryption'), 'key',
       (current) =>

@@ -5,6 +5,7 @@ import static apidrive.testing.TestAccounts.appPassword;
 import static apidrive.testing.TestAccounts.appoint;
 import static apidrive.testing.TestAccounts.createGroup;
 import static apidrive.testing.TestAccounts.invite;
+import static apidrive.testing.TestAdmin.linkToken;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.createLink;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -173,6 +174,27 @@ class EndingAccessPagesIT extends OwnNodePageFixture {
         browser.click("Take over: press");
         browser.click("Take over");
         awaitStatuses(links, 200, 200);
+    }
+
+    @Test
+    void an_administrator_without_an_account_picks_and_removes_a_member() {
+        admin.ok("POST", "/api/admin/accounts", "Name", "quinn", "DisplayName", "Zoë Quast");
+        createGroup(admin, "audit");
+        browser.driver.get("about:blank");
+        browser.driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
+        browser.clearLogsAndOpen(node.uri("/admin/#" + linkToken(node)));
+        browser.click("People");
+        browser.click("Edit audit");
+        browser.click("Members");
+
+        browser.pick("person", "zoe", "Zoë Quast");
+        browser.click("Add");
+        browser.awaitText("Zoë Quast is a member now");
+        assertThat(admin.read("/api/drive/groups/audit/members")).contains("quinn");
+
+        browser.click("Remove: Zoë Quast");
+        browser.click("Remove");
+        browser.awaitText("No members yet");
     }
 
     private static void openAs(String name, String page) {
