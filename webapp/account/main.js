@@ -30,7 +30,7 @@ import { webhooks } from './views/webhooks.js';
  *   Promise<import('../shared/dom.js').Content>} build
  */
 
-const VIEWS = new Map(Object.entries({ storage, groups, devices, apps, webhooks, notifications, security, review }));
+const VIEWS = new Map(Object.entries({ storage, groups, devices, notifications, security, review, apps, webhooks }));
 // The only allowed redirect targets after a sign-in.
 const BACK = /^#back\/(view\/[0-9a-f-]*|drive\/.*|admin\/|index\.php\/f\/\d+)?$/i;
 const byId = (id) => document.getElementById(id);

@@ -9,7 +9,7 @@ import { iconTile } from '../../shared/icons.js';
 import { t } from '../../shared/language.js';
 import { head, row } from '../../shared/parts.js';
 import { readsButton } from '../../shared/reads.js';
-import { undoButton } from '../../shared/rewind/offers.js';
+import { undoIcon } from '../../shared/rewind/offers.js';
 import { sentence, until } from '../../shared/format.js';
 import { acceptedBuckets } from './accepted-buckets.js';
 import { describeLimit, limitFields, limitOf } from './limit.js';
@@ -99,7 +99,7 @@ function credentialRow({ Id, Kind, Name, CreatedAt, UsedAt, EndsAt, IsFolderMiss
       label: t('Delete'),
     }, reload);
   return row({ tile: iconTile('key'), name: Name, about }, UsedAt && readsButton(Id, Name),
-    UsedAt && undoButton(Id, Name), iconButton('delete', t('Delete'), Name, remove));
+    UsedAt && undoIcon(Id, Name), iconButton('delete', t('Delete'), Name, remove));
 }
 
 async function create(kind, account, reload) {

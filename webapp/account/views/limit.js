@@ -69,7 +69,10 @@ export const limitOf = ({ space, folder = '', access }) => ({
 
 /** Says what a credential of the list may do, and where. */
 export function describeLimit({ Access, Space, Path }, account) {
-  return `${ACCESS[Access][0]} · ${Space === null ? t('All files') : folderName(Space, Path, account)}`;
+  const rights = ACCESS[Access][0];
+  return Space === null
+    ? t('{rights}: all files', { rights })
+    : t('{rights}: {folder}', { rights, folder: folderName(Space, Path, account) });
 }
 
 /** For example "My files › backups › laptop". */

@@ -7,7 +7,7 @@ import { drive, withMessages, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { t } from '../../shared/language.js';
 import { head, row } from '../../shared/parts.js';
-import { offerUndo, undoButton } from '../../shared/rewind/offers.js';
+import { offerUndo, undoIcon } from '../../shared/rewind/offers.js';
 import { LOCKED_OUT, signIn } from '../../shared/session.js';
 import { date } from '../../shared/format.js';
 import { loadSignOn } from '../../shared/sign-on.js';
@@ -79,9 +79,8 @@ function sessionRow({ Id, Client, UserAgent, CreatedAt, UsedAt, IsCurrent }, rel
       () => send('DELETE', `${SESSIONS}/${Id}`).then(reload).then(() => offerUndo(Id, name)));
   return row({
     tile: iconTile('screen'),
-    name,
+    name: [name, ' ', IsCurrent && el('span', { class: 'badge good' }, t('This browser'))],
     about: [Client.replace(/\/32$/, ''), t('since {date}', { date: date(CreatedAt) }), usedText(UsedAt ?? CreatedAt)]
       .join(' · '),
-  }, undoButton(Id, name),
-    IsCurrent ? el('span', { class: 'badge good' }, t('This browser')) : button(t('Sign out'), end, '', name));
+  }, undoIcon(Id, name), !IsCurrent && button(t('Sign out'), end, '', name));
 }

@@ -37,7 +37,7 @@ export const storage = {
 
 async function card(space, isManaged, providers, reload) {
   return el('section', { class: 'card space' },
-    el('div', {}, el('h2', {}, titleOf(space)), space.IsGroup && el('span', { class: 'badge' }, t('Group')),
+    el('div', {}, iconTile(space.IsGroup ? 'people' : 'folder'), el('h2', {}, titleOf(space)),
       el('a', {
         class: 'button',
         href: `../drive/#files/${space.Name}/`,
