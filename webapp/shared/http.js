@@ -149,7 +149,7 @@ export function httpError(status, body) {
 function parseProblem(body) {
   try {
     const problem = JSON.parse(body);
-    return problem.type && problem.detail ? problem : null;
+    return problem.detail ? { type: 'about:blank', ...problem } : null; // /oauth2/ sends no type
   } catch {
     return null;
   }
