@@ -130,7 +130,7 @@ function line(change, item, undo) {
   ];
   const [tile, actor] = actorOf(change);
   return el('li', {}, tile,
-    el('div', {}, el('strong', {}, actor), el('p', {}, deed), el('small', {}, about.filter(Boolean).join(' · '))),
+    el('div', {}, el('strong', {}, actor), el('div', {}, deed), el('small', {}, about.filter(Boolean).join(' · '))),
     undoSinceButton(change, `${actor} · ${deed}`, undo));
 }
 

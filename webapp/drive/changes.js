@@ -19,7 +19,7 @@ import { declineMount, placeMount } from './mounts.js';
 import { moveWarning, publicWarning } from './move-warning.js';
 import { askName, askNewFolder } from './name-dialog.js';
 import { pickFolder } from './picker.js';
-import { countOf, itemOf, membersOf, withMembers } from './trash-groups.js';
+import { countOf, itemOf, itemsOf } from './trash-groups.js';
 
 const MOST_COPIES = 100; // numbered names that a copy or a restore tries
 const PROGRESS_INTERVAL = 700; // ms
@@ -89,8 +89,8 @@ const OUTCOMES = {
 /** The name of a single item, or else the number of items. */
 const describe = (
   rows,
-) => (countOf(rows) === 1
-  ? quoted(rows[0].members?.[0] ?? rows[0])
+) => (countOf(rows) === 1 && rows[0].Space
+  ? quoted(rows[0])
   : t('{count, plural, one {# item} other {# items}}', { count: countOf(rows) }));
 const numberedName = (item, number) => (isFolder(item) ? `${item.Name} (${number})` : numbered(item.Name, number));
 const into = (folder, item, name = item.Name) => api.childOf(folder, name, isFolder(item));
@@ -210,12 +210,11 @@ export function trash(items) {
 /** Restores folders before the files that were in them, which would otherwise create these folders anew. */
 export async function restore(rows) {
   const taken = [];
-  const restoreRow = async (listed) => {
-    const [row] = await withMembers([listed]);
-    const left = await (row.members ? restoreGroup(row) : restoreItem(row));
+  const restoreRow = async (row) => {
+    const left = await (row.Count > 1 ? restoreGroup(row) : restoreItem(row));
     left.forEach((item) => taken.push(item));
-    const numbers = new Set(left.map((item) => item.Number));
-    return membersOf([row]).filter((item) => !numbers.has(item.Number));
+    const Count = countOf([row]) - left.length;
+    return Count > 0 ? [left.length === 0 ? row : { Count }] : [];
   };
   await changeEach(outerFirst(rows), restoreRow, OUTCOMES.restored);
   if (taken.length > 0) {
@@ -224,11 +223,7 @@ export async function restore(rows) {
 }
 
 /** Resolves with the items that stay in the trash, because their names are taken. */
-async function restoreGroup(row) {
-  const { entries = [] } = await api.restoreGroup(row) > 0 ? await api.listTrash(row.Space) : {};
-  const left = new Set(entries.map((entry) => entry.Number));
-  return row.members.filter((item) => left.has(item.Number));
-}
+const restoreGroup = async (row) => (await api.restoreGroup(row) > 0 ? itemsOf([row]) : []);
 
 const restoreItem = (item) =>
   api.restore(item)
@@ -260,7 +255,7 @@ export function deleteForever(rows) {
     && t('This deletes files of {owners}, which other people use too.', {
       owners: list(shared.map((Space) => quoted({ Space, Path: '' }))),
     });
-  confirmPurge(t('Delete {items} forever?', { items: describe(rows) }), warning, () => withMembers(rows));
+  confirmPurge(t('Delete {items} forever?', { items: describe(rows) }), warning, () => itemsOf(rows));
 }
 
 /** Empties the trash of one space, and never that of another. */
@@ -281,9 +276,9 @@ export async function emptyTrash(Space) {
   }
 }
 
-const confirmPurge = (title, text, loadRows) =>
+const confirmPurge = (title, text, loadItems) =>
   confirmChange(title, [text, t('You cannot undo this.')].filter(Boolean).join(' '), t('Delete forever'),
-    () => loadRows().then((rows) => changeEach(membersOf(rows), api.deleteForever, OUTCOMES.purged), showFailure));
+    () => loadItems().then((items) => changeEach(items, api.deleteForever, OUTCOMES.purged), showFailure));
 
 function showFailure(failure) {
   toast(sentence(failure.message), { stays: true });
@@ -340,7 +335,11 @@ async function changeEach(items, change, outcome, undo = null) {
     const step = {
       progress: total === 1
         ? { text: t('Working on {name}…', { name: describe([item]) }) }
-        : { text: t('Working… {done} of {total} done', { done: changed.length, total }), done: changed.length, total },
+        : {
+          text: t('Working… {done} of {total} done', { done: countOf(changed), total }),
+          done: countOf(changed),
+          total,
+        },
     };
     current = step;
     try {

@@ -1,5 +1,4 @@
-// Shows the items of a trash that were deleted together as one row. It has their `Count`, and has the items as its
-// `members` once they are loaded.
+// Shows the items of a trash that were deleted together as one row. It has their `Count`.
 
 import { list } from '../shared/format.js';
 import { t } from '../shared/language.js';
@@ -11,9 +10,6 @@ import { byName } from './sorting.js';
 /** The number of items that these rows stand for. */
 export const countOf = (rows) => rows.reduce((sum, row) => sum + (row.Count ?? 1), 0);
 
-/** Returns the items that these rows stand for. Their members must be loaded. */
-export const membersOf = (rows) => rows.flatMap((row) => row.members ?? row);
-
 /** Turns an entry of a trash into an item of a view. */
 export const itemOf = (entry) => ({
   ...entry,
@@ -22,22 +18,22 @@ export const itemOf = (entry) => ({
   ModifiedAt: entry.DeletedAt,
 });
 
-/** Resolves with the rows, of which each group has its members. */
-export async function withMembers(rows) {
-  const lacksMembers = (row) => row.Count > 1 && !row.members;
-  const groups = new Map();
-  for (const space of new Set(rows.filter(lacksMembers).map(({ Space }) => Space))) {
-    const { entries } = await listTrash(space);
-    Map.groupBy(entries.map(itemOf), ({ Group }) => Group).forEach((members, group) => groups.set(group, members));
-  }
-  return rows.map((row) => (lacksMembers(row) ? { ...row, members: groups.get(row.Group) ?? [] } : row));
+/** Resolves with the items that these rows stand for. */
+export async function itemsOf(rows) {
+  const groups = rows.filter(({ Count }) => Count > 1);
+  const ids = new Set(groups.map(({ Group }) => Group));
+  const trashes = await Promise.all([...new Set(groups.map(({ Space }) => Space))].map(listTrash));
+  return [
+    ...rows.filter(({ Group }) => !ids.has(Group)),
+    ...trashes.flatMap(({ entries }) => entries).filter(({ Group }) => ids.has(Group)).map(itemOf),
+  ];
 }
 
 /** Returns one row for each group. The row of a single item is that item. */
 export const grouped = (items) =>
   [...Map.groupBy(items, (item) => item.Group).values()].map((members) => (members.length === 1
     ? members[0]
-    : { ...rowOf(members.toSorted(byName), members.length), members })
+    : rowOf(members.toSorted(byName), members.length))
   );
 
 /** The row of `Count` items looks like a folder in the deepest folder that had all `known` ones, two or more. */

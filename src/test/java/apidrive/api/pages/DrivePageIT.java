@@ -283,7 +283,8 @@ class DrivePageIT extends DrivePageFixture {
         act("letter.txt", "Details and versions");
         browser.click("Restore: version 1");
 
-        browser.awaitText(Digest.of("first".getBytes(UTF_8)).toString());
+        awaitScript("document.querySelector('.checksums')?.textContent.includes('%s') === true"
+                .formatted(Digest.of("first".getBytes(UTF_8))));
         assertThat(mara.read(FILES + "Letters/letter.txt")).isEqualTo("first");
         assertThat(browser.violations()).isEmpty();
         browser.screenshot("drive-details");

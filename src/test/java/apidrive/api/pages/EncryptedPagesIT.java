@@ -146,6 +146,9 @@ class EncryptedPagesIT extends PageFixture {
         browser.click("Trash");
         browser.awaitText("1 name could not be decrypted");
         undoShowsPlainNamesOnlyWhileUnlocked();
+        browser.open(node.uri("/drive/#trash"));
+        browser.awaitText("“My files” has deleted files that are encrypted");
+        assertThat(browser.text()).doesNotContain("The trash is empty", "Empty trash");
 
         List<String> requests = browser.driver.manage().logs().get(LogType.PERFORMANCE).getAll().stream()
                 .map(LogEntry::getMessage).filter(message -> message.contains("\"Network.requestWillBeSent"))

@@ -10,6 +10,7 @@ import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.directory.base.right.Caller;
+import apidrive.directory.files.trash.Trash.Deletion;
 
 /** Lists what a caller can restore from the trashes of its own space, its groups and its shares. Thread-safe. */
 public final class RecentDeletions {
@@ -19,10 +20,6 @@ public final class RecentDeletions {
              WHERE ('account ' || account = ANY (?) OR name = 'public'
                     OR space IN (SELECT space FROM directory.share WHERE subject = ANY (?)))
                AND EXISTS (SELECT FROM directory.trash WHERE trash.space = space.space)""";
-
-    /** Items that were deleted together. The summary has their first path, lowest number and latest times. */
-    public record Deletion(Trash.Item summary, int count, String lastPath) {
-    }
 
     private final Trash trash;
     private final Database database;

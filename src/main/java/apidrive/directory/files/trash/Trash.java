@@ -36,7 +36,6 @@ import apidrive.directory.files.lookup.VisibleHistory;
 import apidrive.directory.files.quota.Ledger;
 import apidrive.directory.files.rows.EntryRows;
 import apidrive.directory.files.rows.TrashRows;
-import apidrive.directory.files.trash.RecentDeletions.Deletion;
 import apidrive.directory.files.version.Precondition;
 
 /**
@@ -104,6 +103,10 @@ public final class Trash {
      * @param isComplete false if the call has ended at its limit, and must be repeated
      */
     public record Restored(int restored, int taken, boolean isComplete) {
+    }
+
+    /** Items that were deleted together. The summary has their first path, lowest number and latest times. */
+    public record Deletion(Item summary, int count, String lastPath) {
     }
 
     /** The items that one transaction has tried, how many of them it has restored, and whether the group has more. */
