@@ -196,7 +196,7 @@ class AccountPagesIT extends OwnNodePageFixture {
         open("/drive/#files/lena/logs/");
         browser.click("Activity");
 
-        browser.awaitText("The lifecycle rule “tidy”\n\nDeleted “old.txt”");
+        browser.awaitText("The lifecycle rule “tidy”\nDeleted “old.txt”");
         browser.screenshot("drive-activity-lifecycle");
     }
 

@@ -210,7 +210,7 @@ class UndoPageIT extends OwnNodePageFixture {
         openAs("sam-boss", "/drive/#files/sam-team/");
 
         browser.click("Activity");
-        browser.awaitText("with “Laptop”");
+        browser.awaitText("· “Laptop”");
         browser.assertFitsAndIsAccessible("undo-activity");
         browser.click("Undo from here: sam · Saved “may.locked”");
         browser.awaitText("All changes of sam");
