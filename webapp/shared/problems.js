@@ -4,6 +4,8 @@ import { exactTime } from './format.js';
 import { language, t } from './language.js';
 
 const TYPE_PREFIX = 'urn:apidrive:problem:';
+/** The end of a retention. A trigger of the database reports it, and can pass on nothing but a message. */
+const RETAINED_UNTIL = /until (\d+ \w+ \d+, [\d:]+ UTC) in \w+ mode$/;
 
 const lost = () => t('The content of this file is missing or damaged. Upload it again, or tell an administrator.');
 const uploadEnded = () => t('The upload was cancelled or has expired. Start it again.');
@@ -13,6 +15,8 @@ const garbled = () => t('The file did not arrive as it was sent. Upload it again
 const changed = () => t('This has changed in the meantime. Reload the page, and try again.');
 const unavailable = () => t('A part of the drive is unavailable at the moment. Try again later.');
 const unreachable = () => t('A server or store that has this file does not answer. Try again later.');
+const retained = (values) =>
+  t('A version is protected against changes and deletion until {time}. Try again after that.', values);
 const general = () => t('Something has gone wrong. Try again, and tell an administrator if the error lasts.');
 
 /** By the name in `type`. The other problems are those of programs and of servers. */
@@ -82,12 +86,10 @@ const BY_TYPE = {
 
 /** By the member `Reason`, which says more than the type. */
 const BY_REASON = {
-  'wrong-sign-in': () => t('The name or the password is wrong. Try again.'),
   'wrong-password': () => t('That is not your password. Try again.'),
   'password-length': (values) => t('A password needs at least {limit} characters. Choose a longer one.', values),
   'password-too-common': () => t('This password is too common, or too easy to guess. Try several unrelated words.'),
   'password-elsewhere': () => t('This is the password of your company account. Change it there.'),
-  'password-link-ended': () => t('This link has been used or has ended. Ask an administrator for a new one.'),
   'too-many-codes': (values) =>
     t('There were too many wrong codes. Use a recovery code, or try again in {limit} min.', values),
   'other-account': () => t('You have signed in with another account. Use the one for which this page is open.'),
@@ -121,19 +123,14 @@ const BY_REASON = {
     t('You have locked “{name}”, or have it open in a program. Close it there, or unlock it.', values),
   'locked-by-other': (values) =>
     t('{person} has locked “{name}” ({time}). Ask them, or a manager, to unlock it.', values),
-  retention: (values) =>
-    t('A version is protected against changes and deletion until {time}. Try again after that.', values),
   'link-needs-password': () => t('The administrator demands a password for each link. Set one.'),
   'link-ends-too-late': (values) =>
     t('A link may last at most {limit, plural, one {# day} other {# days}}. Choose an earlier end.', values),
   'links-not-allowed': () => t('The administrator does not allow you to make links. Share with people or groups.'),
-  'download-button-needed': () =>
-    t('A link with a download limit has no previews. Keep its download button, or remove the limit.'),
   'download-limit-too-low': (values) =>
     t('The limit is lower than the number of downloads so far. Choose at least {limit}.', values),
   'share-of-other': () => t('Only its creator or a manager can change a share. Remove it, and share again.'),
   'shared-with-owner': () => t('These files belong to that person or group already. Choose another one.'),
-  'ambiguous-name': () => t('Several accounts have this name. Choose one from the list.'),
   'before-history': (values) => t('The history begins later: {time}. Choose a time after that.', values),
   'in-the-future': () => t('This time is in the future. Choose an earlier one.'),
   'folder-has-moved': () => t('This folder has moved since then. Rewind a folder above it.'),
@@ -153,7 +150,7 @@ const BY_REASON = {
 
 /**
  * The message for a problem document (RFC 9457). In English, that is the server’s own, which is the most exact.
- * @param {{type: string, detail: string, Reason?: string, Limit?: number, Name?: string,
+ * @param {{type?: string, detail: string, Reason?: string, Limit?: number, Name?: string,
  *   Person?: string, Time?: string}} problem
  * @returns {string}
  */
@@ -161,6 +158,10 @@ export function explain({ type, detail, Reason, Limit, Name, Person, Time }) {
   if (language === 'en') {
     return detail;
   }
-  const message = BY_REASON[Reason] ?? BY_TYPE[type.replace(TYPE_PREFIX, '')] ?? general;
+  const end = RETAINED_UNTIL.exec(detail)?.[1];
+  if (end) {
+    return retained({ time: exactTime(end) });
+  }
+  const message = BY_REASON[Reason] ?? BY_TYPE[type?.replace(TYPE_PREFIX, '')] ?? general;
   return message({ detail, limit: Limit, name: Name, person: Person, time: Time && exactTime(Time) });
 }

@@ -45,10 +45,7 @@ public final class ProblemException extends RuntimeException {
         return this;
     }
 
-    /**
-     * Adds the member {@code Reason}, which tells apart the causes of one problem that a person can correct. The pages
-     * translate it in {@code shared/problems.js}. Returns this.
-     */
+    /** Adds the member {@code Reason}: the exact cause, which {@code shared/problems.js} translates. Returns this. */
     public ProblemException withReason(String reason) {
         return withMember("Reason", reason);
     }

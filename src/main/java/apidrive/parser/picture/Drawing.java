@@ -14,7 +14,6 @@ import com.github.weisj.jsvg.parser.LoaderContext;
 import com.github.weisj.jsvg.parser.SVGLoader;
 import com.github.weisj.jsvg.parser.resources.ResourcePolicy;
 import com.github.weisj.jsvg.view.FloatSize;
-import com.github.weisj.jsvg.view.ViewBox;
 
 /** Renders an SVG. It runs no script, expands no entity, and loads only pictures that the file contains. */
 final class Drawing {
@@ -41,7 +40,7 @@ final class Drawing {
         Graphics2D graphics = picture.createGraphics();
         graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
         graphics.scale(scale, scale);
-        document.render(null, graphics, new ViewBox(size));
+        document.render(null, graphics);
         return picture;
     }
 }

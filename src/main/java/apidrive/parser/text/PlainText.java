@@ -23,7 +23,6 @@ final class PlainText {
     /** German and French, with their usual signs. Tika takes some short French texts for Baltic ones. */
     private static final CharMatcher WESTERN = CharMatcher.ascii().and(BINARY.negate())
             .or(CharMatcher.anyOf("äöüßàâçéèêëîïôùûœÄÖÜÀÂÇÉÈÊÎÔŒ€¤£§°²½µ©®«»„“”‘’–—…•\u00A0"));
-    private static MojibusterEncodingDetector detector;  // a parser process has one thread for tasks
 
     private PlainText() {
     }
@@ -49,14 +48,8 @@ final class PlainText {
         if (invalid <= valid && !isBinary(text)) {
             return UTF_8;
         }
-        return WESTERN.matchesAllOf(new String(file, WINDOWS)) ? WINDOWS : guess(file);
-    }
-
-    private static Charset guess(byte[] file) throws IOException {
-        if (detector == null) {
-            detector = new MojibusterEncodingDetector();
-        }
-        return detector.detect(file).stream().map(EncodingResult::getDecodeAs).findFirst().orElse(WINDOWS);
+        return WESTERN.matchesAllOf(new String(file, WINDOWS)) ? WINDOWS : new MojibusterEncodingDetector()
+                .detect(file).stream().map(EncodingResult::getDecodeAs).findFirst().orElse(WINDOWS);
     }
 
     private static boolean isBinary(String text) {

@@ -67,8 +67,7 @@ public record CloudSettings(StoreKind kind, Function<String, Optional<String>> v
                 .flatMap(text -> CloudRequest.parseUrl(CharMatcher.is('/').trimTrailingFrom(text.strip())))
                 .filter(url -> url.getRawQuery() == null && url.getRawFragment() == null).map(URI::toASCIIString)
                 .orElseThrow(() -> MALFORMED.because(
-                        name + " must be an http or https URL with a valid host, and no user, query or fragment")
-                        .withReason("url"));
+                        name + " must be an http or https URL with a valid host, and no user, query or fragment"));
     }
 
     private String required(String name, Pattern rule) {

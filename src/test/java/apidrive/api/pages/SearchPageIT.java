@@ -39,6 +39,27 @@ class SearchPageIT extends PageFixture {
     }
 
     @Test
+    void a_german_page_translates_an_error_by_its_reason_or_else_by_its_type() {
+        String send = """
+                const [method, route, done] = arguments;
+                import('/shared/http.js').then(({ send, drive }) => send(method, drive(route)))
+                  .catch((failure) => done(`${failure.type} ${failure.message}`));""";
+        files.write("Loop/inner/a.txt", "a");
+        browser.language("de-DE");
+        try {
+            browser.driver.navigate().refresh();
+
+            assertThat(browser.driver.executeAsyncScript(send, "POST", "files/mara/Loop/?move=Loop/inner/Loop/"))
+                    .asString().contains("problem:malformed", "in sich selbst");
+            assertThat(browser.driver.executeAsyncScript(send, "GET", "files/mara/absent?info"))
+                    .asString().contains("problem:file-not-found", "Papierkorb");
+        } finally {
+            browser.language("en-US");
+            browser.driver.navigate().refresh();
+        }
+    }
+
+    @Test
     void passages_appear_after_the_switch_and_until_the_opt_out() {
         files.write("Flat/notice.txt", "Dear landlord");
         files.write("Flat/lease.txt", "Either party may end this lease in writing with a notice of <b>three months.");

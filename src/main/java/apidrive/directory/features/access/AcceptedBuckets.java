@@ -56,8 +56,7 @@ public record AcceptedBuckets(Database database) {
         FileName.requireCharacters(bucket.owner());
         FileName.requireCharacters(bucket.name());
         if (list(account).size() >= MAX_PER_ACCOUNT) {
-            throw QUOTA_EXCEEDED.because("you can accept at most " + MAX_PER_ACCOUNT + " buckets; remove one first")
-                    .withReason("too-many", MAX_PER_ACCOUNT);
+            throw QUOTA_EXCEEDED.because("you can accept at most " + MAX_PER_ACCOUNT + " buckets; remove one first");
         }
         if (!database.inTransaction(connection ->
                 Sql.exists(connection, INSERT, bucket.name(), bucket.owner(), account))) {

@@ -149,8 +149,7 @@ public final class Links {
     private static String visibleName(String typed) {
         String name = typed.replaceAll("[\\p{C}\\p{Z}]+", " ").strip();
         if (name.length() > MAX_SENDER) {
-            throw MALFORMED.because("the name of the sender must have at most " + MAX_SENDER + " characters")
-                    .withReason("text-length", MAX_SENDER);
+            throw MALFORMED.because("the name of the sender must have at most " + MAX_SENDER + " characters");
         }
         return name;
     }

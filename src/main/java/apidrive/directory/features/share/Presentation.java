@@ -37,16 +37,14 @@ public record Presentation(String note, String label, boolean hidesDownload) {
             throw MALFORMED.because("only a link can have a label or hide the download button");
         }
         if (hidesDownload && maxDownloads.isPresent()) {
-            throw MALFORMED.because("a link with a download limit has no previews, so it needs its download button")
-                    .withReason("download-button-needed");
+            throw MALFORMED.because("a link with a download limit has no previews, so it needs its download button");
         }
     }
 
     private static String checked(String field, String typed, int max) {
         String text = typed.replaceAll("\\R", "\n").strip();
         if (text.length() > max || text.chars().anyMatch(XmlElement::isInvalid)) {
-            throw MALFORMED.because("a " + field + " can have at most " + max + " characters, and no control codes")
-                    .withReason("text-length", max);
+            throw MALFORMED.because("a " + field + " can have at most " + max + " characters, and no control codes");
         }
         return text;
     }

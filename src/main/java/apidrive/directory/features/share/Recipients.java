@@ -73,8 +73,7 @@ public final class Recipients {
         Optional<Recipient> named = named(List.of(text)).stream().findFirst();
         if (named.isEmpty() && exact.size() > 1) {
             throw MALFORMED.because("several accounts are called '" + text + "'; choose one of "
-                    + exact.stream().map(Recipient::name).collect(Collectors.joining(", ")))
-                    .withReason("ambiguous-name");
+                    + exact.stream().map(Recipient::name).collect(Collectors.joining(", ")));
         }
         return named.or(() -> exact.stream().findFirst())
                 .orElseThrow(() -> NOT_FOUND.because("there is no account or group '" + text + "'"));

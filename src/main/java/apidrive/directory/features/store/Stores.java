@@ -202,8 +202,7 @@ public final class Stores implements StoreSecrets {
         Optional<Integer> owner = ownerOfNew(connection, space, caller);
         caller.actor().lockAccount(connection);  // so that its concurrent requests count each other
         if (StoreRows.ownedBy(connection, owner).size() >= MAX_PER_SPACE) {
-            throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores")
-                    .withReason("too-many", MAX_PER_SPACE);
+            throw FORBIDDEN.because("a space can have at most " + MAX_PER_SPACE + " stores");
         }
         StoreAddress address = draft.address();
         if (Sql.run(connection, INSERT, address.id(), owner.orElse(null), draft.name(), address.kind().text(),

@@ -89,8 +89,7 @@ public final class Webhooks {
         FilePath folder = draft.folder();
         requireMayAdd(folder.space(), caller);
         if (draft.url().toString().length() > MAX_URL_LENGTH) {
-            throw MALFORMED.because("the URL of a webhook has at most " + MAX_URL_LENGTH + " characters")
-                    .withReason("text-length", MAX_URL_LENGTH);
+            throw MALFORMED.because("the URL of a webhook has at most " + MAX_URL_LENGTH + " characters");
         }
         Fold.catchUp(database, folder.space());
         return directory.change(Action.CONFIGURE, folder, caller, change -> {

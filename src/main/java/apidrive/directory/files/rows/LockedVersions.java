@@ -4,15 +4,9 @@ import static apidrive.common.problem.Problem.OBJECT_LOCKED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-import apidrive.common.problem.ProblemException;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.SqlFailure;
 import apidrive.directory.files.version.ObjectLock;
@@ -21,9 +15,6 @@ import apidrive.directory.files.version.ObjectLock;
 public final class LockedVersions {
     /** The SQLSTATE with which the triggers fail. Their message is meant for the client. */
     private static final String REFUSED = "OL001";
-    /** The end of a message about a retention without a legal hold. A trigger can pass on nothing but its message. */
-    private static final Pattern END = Pattern.compile("until (\\d+ \\w+ \\d+, [\\d:]+ UTC) in \\w+ mode$");
-    private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("d MMM y, HH:mm z", Locale.ENGLISH);
 
     private static final String OF_ENTRY =
             "SELECT directory.lock_refusal(?, ?) WHERE EXISTS (SELECT FROM directory.lockable_key(?, ?))";
@@ -40,7 +31,7 @@ public final class LockedVersions {
         try {
             return transaction.get();
         } catch (SqlFailure failure) {
-            throw failure.is(REFUSED) ? locked(failure.getMessage().split(": +", 2)[1]) : failure;
+            throw failure.is(REFUSED) ? OBJECT_LOCKED.because(failure.getMessage().split(": +", 2)[1]) : failure;
         }
     }
 
@@ -49,22 +40,15 @@ public final class LockedVersions {
         Optional<String> refusal = Sql.first(connection, OF_ENTRY, row -> Optional.ofNullable(row.getString(1)),
                 space, entry, space, entry).flatMap(found -> found);
         if (refusal.isPresent()) {
-            throw locked(refusal.get());
+            throw OBJECT_LOCKED.because(refusal.get());
         }
     }
 
     /** Throws OBJECT_LOCKED if a space has a locked version. */
     public static void requireNoneIn(Connection connection, String space) throws SQLException {
         Sql.each(connection, OF_SPACE, row -> {
-            throw locked("the space '" + space + "' has the folder '" + row.getString(1) + "', and "
-                    + row.getString(2));
+            throw OBJECT_LOCKED.because(
+                    "the space '" + space + "' has the folder '" + row.getString(1) + "', and " + row.getString(2));
         }, space);
-    }
-
-    private static ProblemException locked(String refusal) {
-        ProblemException locked = OBJECT_LOCKED.because(refusal);
-        Matcher end = END.matcher(refusal);
-        return !end.find() ? locked
-                : locked.withReason("retention").withMember("Time", MINUTE.parse(end.group(1), Instant::from));
     }
 }

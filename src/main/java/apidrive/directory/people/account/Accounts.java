@@ -187,8 +187,7 @@ public final class Accounts {
     /** Creates the account of a stranger, like {@link #create}. Throws FORBIDDEN unless registration is open. */
     public static Account register(Connection connection, Draft draft, String client) throws SQLException {
         if (Sql.first(connection, COUNT, row -> row.getLong(1)).orElseThrow() >= MAX_BY_REGISTRATION) {
-            throw FORBIDDEN.because("this drive has too many accounts; ask an administrator for an invitation")
-                    .withReason("invitation-needed");
+            throw FORBIDDEN.because("this drive has too many accounts; ask an administrator for an invitation");
         }
         if (CharMatcher.anyOf("@ ").matchesAnyOf(draft.name().strip())) {  // it could pass for another's address
             throw MALFORMED.because("only an administrator can give a name with a space or @")

@@ -100,7 +100,6 @@ public final class PasswordLinks {
     }
 
     static RuntimeException ended() {
-        return UNAUTHENTICATED.because("this link has been used or has ended; ask an administrator for a new one")
-                .withReason("password-link-ended");
+        return UNAUTHENTICATED.because("this link has been used or has ended; ask an administrator for a new one");
     }
 }

@@ -76,8 +76,7 @@ public final class Passwords {
             Predicate<Account> hasSignedIn, Admission request) {
         return check.verify(typedName, password, device.client(), hasSignedIn, request)
                 .flatMap(verified -> open(verified, code, device))
-                .orElseThrow(() -> UNAUTHENTICATED.because("the name or the password is wrong")
-                        .withReason("wrong-sign-in"));
+                .orElseThrow(() -> UNAUTHENTICATED.because("the name or the password is wrong"));
     }
 
     private Optional<Sessions.Opened> open(PasswordCheck.Verified verified, Optional<String> code,

@@ -45,14 +45,9 @@ record Phrase(List<Token> tokens, boolean isPrefix) {
     }
 
     private boolean matches(Token token, int index, boolean mayBeLastPart) {
-        for (String found : token.spellings()) {
-            for (String wanted : tokens.get(index).spellings()) {
-                if ((isPrefix && index == tokens.size() - 1 ? found.startsWith(wanted) : found.equals(wanted))
-                        || mayBeLastPart && Compounds.endsIn(found, wanted)) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        boolean mayGoOn = isPrefix && index == tokens.size() - 1;
+        return tokens.get(index).spellings().stream().anyMatch(wanted -> token.spellings().stream()
+                .anyMatch(found -> (mayGoOn ? found.startsWith(wanted) : found.equals(wanted))
+                        || mayBeLastPart && Compounds.endsIn(found, wanted)));
     }
 }

@@ -29,13 +29,9 @@ public final class Terms {
         }
 
         List<String> likes() {
-            return Spelling.all(text).stream().map(this::like).toList();
-        }
-
-        private String like(String spelling) {
-            String literal = spelling.replaceAll("[%_\\\\]", "\\\\$0");
-            String like = isQuoted ? literal : literal.replace('*', '%').replace('?', '_');
-            return isPattern() ? like : "%" + like + "%";
+            return Spelling.all(text).stream().map(spelling -> spelling.replaceAll("[%_\\\\]", "\\\\$0"))
+                    .map(literal -> isQuoted ? literal : literal.replace('*', '%').replace('?', '_'))
+                    .map(like -> isPattern() ? like : "%" + like + "%").toList();
         }
     }
 
@@ -53,8 +49,7 @@ public final class Terms {
     /** Reads a query of 0 to 255 characters. Throws MALFORMED. */
     public static Terms parse(String query) {
         if (query.length() > MAX_LENGTH) {
-            throw MALFORMED.because("the text to search for must have at most " + MAX_LENGTH + " characters")
-                    .withReason("text-length", MAX_LENGTH);
+            throw MALFORMED.because("the text to search for must have at most " + MAX_LENGTH + " characters");
         }
         FileName.requireCharacters(query);
         return new Terms(TERM.matcher(query).results()
