@@ -5,7 +5,7 @@ GRANT SELECT ON directory.flyway_schema_history TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON directory.identity, directory.data_fingerprint, directory.guarded_clock TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.heartbeat TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON directory.join_token TO "${runner}";
-GRANT SELECT, UPDATE ON directory.policy TO "${runner}";
+GRANT SELECT, UPDATE ON directory.policy, directory.brand TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON directory.policy_setting TO "${runner}";
 GRANT SELECT, INSERT ON directory.saved_master_key TO "${runner}";
 GRANT SELECT, INSERT, UPDATE ON directory.full_node TO "${runner}";

@@ -18,6 +18,7 @@ GRANT SELECT, INSERT, DELETE ON apidrive.lease_owner TO "${runner}";
 
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.peer TO "${runner}";
 GRANT SELECT, INSERT, UPDATE, DELETE ON apidrive.known_directory, apidrive.known_policy TO "${runner}";
+GRANT SELECT, INSERT, UPDATE ON apidrive.known_brand TO "${runner}";
 GRANT UPDATE (role, called_as, sequence, declared, started_at, last_checked_pin) ON apidrive.node TO "${runner}";
 GRANT SELECT, INSERT, DELETE ON apidrive.admin_session TO "${runner}";
 GRANT EXECUTE ON FUNCTION apidrive.init_node_key(bytea, uuid) TO "${runner}";

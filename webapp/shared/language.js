@@ -76,12 +76,11 @@ export const languages = () =>
 export const chosenLanguage = () => new RegExp(`(?:^|; )${COOKIE}=(\\w+)`).exec(document.cookie)?.[1] ?? null;
 
 /**
- * Shows the pages in this language from now on, and reloads this one.
+ * Shows the pages that this browser opens from now on in this language.
  * @param {string | null} code null to follow the browser's settings
  */
 export function chooseLanguage(code) {
   const path = new URL('..', import.meta.url).pathname;
   // biome-ignore lint/suspicious/noDocumentCookie: the Cookie Store API needs https
   document.cookie = `${COOKIE}=${code ?? ''}; Path=${path}; Max-Age=${code ? COOKIE_LIFETIME : 0}; SameSite=Lax`;
-  location.reload();
 }

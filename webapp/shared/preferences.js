@@ -2,7 +2,8 @@
 
 import { el } from './dom.js';
 import { button, doneButton, form, openDialog, option, submit } from './forms.js';
-import { chooseLanguage, chosenLanguage, languages, t } from './language.js';
+import { chosenLanguage, languages, t } from './language.js';
+import { useLanguage } from './session.js';
 
 const root = document.documentElement;
 
@@ -16,7 +17,7 @@ export function askForLanguage() {
     form([
       radios(t('Language'), choices, chosenLanguage() ?? ''),
       el('small', { class: 'soft' }, t('No native speaker has reviewed the German and French texts yet.')),
-    ], [button(t('Cancel'), dialog.close), submit(t('Save'))], ({ choice }) => chooseLanguage(choice || null)),
+    ], [button(t('Cancel'), dialog.close), submit(t('Save'))], ({ choice }) => useLanguage(choice || null)),
   );
 }
 

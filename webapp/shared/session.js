@@ -1,19 +1,60 @@
-// The session of this browser: {Name, Account, DisplayName, IsAdministrator, PublicAccess, Registration}. Name is null
-// if signed out.
+// The session of this browser: {Name, Account, DisplayName, IsAdministrator, PublicAccess, Registration, Language}.
+// Name is null if signed out.
 
 import { drive, withMessages, send, useCsrf } from './http.js';
-import { t } from './language.js';
+import { chooseLanguage, chosenLanguage, language, t } from './language.js';
 
 const UNKNOWN = { Name: null, Account: null, PublicAccess: 'write' };
 const TIMEOUT = 10_000; // ms after which a page works without knowing the session
+const ADMIN_PAGE = new URL('../admin/', import.meta.url).href;
+const FOLLOWED = 'apidrive-account-language'; // in localStorage: the choice that this browser took from an account
+
+let hasSeenAccount = false;
 
 export const LOCKED_OUT = t('Too many attempts. Wait a few minutes, then try again.');
 
 /** Whether the server takes objects and resumable uploads from this browser. */
 export const mayUpload = (session) => session.Name !== null || session.PublicAccess === 'write';
 
+/**
+ * The first time that a page finds an account, it takes the account's language. If the page must be loaded again for
+ * that, the promise never settles. A later call does not reload, because the person may be in the middle of something.
+ */
 export async function loadSession() {
-  return use(await send('GET', drive('session')));
+  const session = use(await send('GET', drive('session')));
+  if (session.Account && !hasSeenAccount && !location.href.startsWith(ADMIN_PAGE)) {
+    hasSeenAccount = true;
+    if (followLanguage(session.Language)) {
+      location.reload();
+      await new Promise(() => {});
+    }
+  }
+  return session;
+}
+
+/**
+ * Shows the pages in this language from now on, and reloads this one. An account keeps it for all its browsers.
+ * @param {string | null} code null to follow the browser's settings
+ */
+export async function useLanguage(code) {
+  chooseLanguage(code); // first, so that the server sees the browser's own language if there is no choice
+  localStorage?.removeItem(FOLLOWED);
+  const session = await send('GET', drive('session')).then(use, () => UNKNOWN);
+  if (session.Account) {
+    await send('PUT', drive('account/language'), { Language: code });
+  }
+  location.reload();
+}
+
+/** Returns whether the page is now in the wrong language. A choice made while signed out stays if `code` is null. */
+function followLanguage(code) {
+  const before = chosenLanguage();
+  if (code === null && before !== localStorage?.getItem(FOLLOWED)) {
+    return false;
+  }
+  chooseLanguage(code);
+  localStorage?.setItem(FOLLOWED, code ?? '');
+  return chosenLanguage() !== before && code !== language;
 }
 
 /** Resolves with {State, Reason, Advice} if the server says that it has no usable directory, and else with null. */

@@ -1,5 +1,6 @@
 // All that an administrator sets. The sections stand in the order of their tabs.
 
+import { brand } from './settings/brand.js';
 import { ldap } from './settings/ldap.js';
 import { links } from './settings/links.js';
 import { mail } from './settings/mail.js';
@@ -17,6 +18,7 @@ export const settings = {
   icon: 'settings',
   sections: {
     rules,
+    brand,
     links,
     search,
     reads,

@@ -53,6 +53,10 @@ record AdminPictures(Page page, Stage stage) {
         pictures.put("administer-ldap", () -> admin("settings/ldap").fill("Url", "ldaps://ldap.example.org",
                 "BindDn", "cn=reader,dc=example,dc=org", "BindPassword", SECRET, "Base", "dc=example,dc=org")
                 .size(1100, 800).window());
+        pictures.put("administer-your-drive", () -> admin("settings/brand").see("Offer.pdf").fill(
+                "Name", "Example Cloud", "Colour", "#b3261e", "LegalNotice", "https://example.org/legal",
+                "PrivacyPolicy", "https://example.org/privacy").see("Legal notice · Privacy policy")
+                .size(1100, 800).window());
         pictures.put("administer-email", () -> admin("settings/mail").fill("email", "mara@example.org")
                 .size(1100, 660).window());
         pictures.put("administer-links", () -> admin("settings/links").click("Only the members of some groups")

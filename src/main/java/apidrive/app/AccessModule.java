@@ -140,7 +140,8 @@ final class AccessModule implements AutoCloseable {
         this.mailServers = new MailServers(directory, masterKey, config.access().smtp());
         // Pages ask whether the drive sends e-mail, also while the directory is down.
         this.mailer = new Mailer(() -> context.directory().connection().isUp() ? mailServers.current()
-                : mailServers.ofSettings(), new MailStatus(directory));
+                : mailServers.ofSettings(), new MailStatus(directory), policies().brand()::current,
+                config.publicUrl());
         IdentitySource identities = IdentitySource.of(directory, jwts, importedPasswords(directory))
                 .or(new ApplicationTokens(grants));
         this.authenticator = new Authenticator(identities, policies(), addresses, context.directory().connection(),

@@ -366,7 +366,8 @@ public final class Node implements AutoCloseable {
         all.add(new CorsFilter(context.config().access().corsOrigins(), protocols::route, traffic.metrics()));
         all.add(new UploadedScriptFilter(protocols::route));
         if (!context.directory().isFullNode()) {
-            all.add(new StorageNodeFilter(protocols, new ServingNodes(network.view()), traffic.metrics()));
+            all.add(new StorageNodeFilter(protocols, new ServingNodes(network.view()), policy.policies().brand(),
+                    traffic.metrics()));
         }
         all.add(new ChangeWatchFilter(context.activity()));
         all.add(new ConfirmationFilter(context.directoryDatabase(), protocols));

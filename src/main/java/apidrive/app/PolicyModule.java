@@ -44,7 +44,8 @@ final class PolicyModule {
     }
 
     List<PeerRoute> routes() {
-        return network.isClosed() ? List.of(PolicyRoute.of(policies, connection)) : List.of();
+        return network.isClosed() ? List.of(PolicyRoute.of(policies, connection), PolicyRoute.ofBrand(policies))
+                : List.of();
     }
 
     /** Returns after one attempt to learn the policy, so that the first request finds it. */

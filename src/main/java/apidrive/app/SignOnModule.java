@@ -10,6 +10,7 @@ import apidrive.api.signon.SignOnResource;
 import apidrive.common.job.JobRunner;
 import apidrive.common.sql.Database;
 import apidrive.directory.base.connection.JobLock;
+import apidrive.directory.base.identity.AccountLanguages;
 import apidrive.directory.base.secret.MasterKey;
 import apidrive.directory.people.provider.ProviderAccounts;
 import apidrive.directory.people.provider.ProviderGroups;
@@ -38,7 +39,7 @@ final class SignOnModule implements AutoCloseable {
         SignInRules rules = new SignInRules(database);
         ProviderLinks links = new ProviderLinks(database);
         OidcFlow flow = new OidcFlow(authenticator, providers, http, masterKey.signer("sign-on", context.clock()));
-        return List.of(new SignOnResource(flow, new ProviderAccounts(database), rules),
+        return List.of(new SignOnResource(flow, new ProviderAccounts(database), rules, new AccountLanguages(database)),
                 new ProgramSignInResource(authenticator,
                         new ProgramSignIns(database, masterKey.signer("program requests", context.clock()))),
                 new OidcAdminResource(flow, links),

@@ -18,8 +18,8 @@ final class BrowserCaching extends Handler.Wrapper {
     /** Only browsers send this header (W3C Fetch Metadata). */
     private static final String DESTINATION = "Sec-Fetch-Dest";
     private static final List<String> CACHED = List.of("script", "style");
-    /** The node writes this script anew for each request. */
-    private static final String CHANGING = "/lib/site.js";
+    /** The node writes these files anew for each request. */
+    private static final List<String> CHANGING = List.of("/lib/site.js", "/style.css");
 
     BrowserCaching(Handler node) {
         super(node);
@@ -28,7 +28,7 @@ final class BrowserCaching extends Handler.Wrapper {
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
         boolean isCached = CACHED.stream().anyMatch(kind -> request.getHeaders().contains(DESTINATION, kind))
-                && !request.getHttpURI().getPath().endsWith(CHANGING);
+                && CHANGING.stream().noneMatch(request.getHttpURI().getPath()::endsWith);
         return super.handle(request, isCached ? new CachedResponse(request, response) : response, callback);
     }
 

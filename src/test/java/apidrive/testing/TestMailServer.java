@@ -38,14 +38,23 @@ public final class TestMailServer implements AutoCloseable {
         server.setUser(name, password);
     }
 
+    /** Returns the e-mails to an address, oldest first. */
+    public List<MimeMessage> messagesTo(String address) throws MessagingException {
+        List<MimeMessage> messages = new ArrayList<>();
+        for (MimeMessage message : server.getReceivedMessages()) {
+            if (message.getAllRecipients()[0].toString().equals(address)) {
+                messages.add(message);
+            }
+        }
+        return messages;
+    }
+
     /** Returns the plain texts of the e-mails to an address, oldest first. */
     public List<String> textsTo(String address) {
         List<String> texts = new ArrayList<>();
         try {
-            for (MimeMessage message : server.getReceivedMessages()) {
-                if (message.getAllRecipients()[0].toString().equals(address)) {
-                    texts.add(((Multipart) message.getContent()).getBodyPart(0).getContent().toString());
-                }
+            for (MimeMessage message : messagesTo(address)) {
+                texts.add(((Multipart) message.getContent()).getBodyPart(0).getContent().toString());
             }
         } catch (MessagingException | IOException e) {
             throw new IllegalStateException(e);

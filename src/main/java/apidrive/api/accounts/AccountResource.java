@@ -1,11 +1,13 @@
 package apidrive.api.accounts;
 
+import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.util.List;
 import java.util.Optional;
 
 import apidrive.api.files.FileDocuments;
+import apidrive.common.language.Language;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
@@ -18,6 +20,7 @@ import apidrive.directory.people.account.Accounts;
 import apidrive.directory.people.credential.Sessions;
 import apidrive.directory.people.signin.Passwords;
 import apidrive.http.Fields;
+import apidrive.http.RequestLanguage;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
@@ -108,6 +111,18 @@ public final class AccountResource {
         Fields fields = new Fields(body).only("Email", "Password");
         passwords.confirm(identity, fields.required("Password"), authenticator.client(request));
         accounts.setEmail(identity.name(), fields.text("Email"), authenticator.actor(identity, request));
+    }
+
+    /** Sets the language of pages and e-mails; with null, they follow the browser. */
+    @PUT
+    @Path("language")
+    @Consumes(Format.JSON_TYPE)
+    public void chooseLanguage(Document body, @Context HttpServletRequest request) {
+        Identity identity = authenticator.requireSession(request);
+        Optional<Language> choice = new Fields(body).only("Language").text("Language").map(code -> Language.of(code)
+                .orElseThrow(() -> MALFORMED.because("Language must be the code of a catalogue, such as de")));
+        accounts.languages().choose(identity.requireAccount(), choice);
+        accounts.languages().recordBrowser(identity.requireAccount(), RequestLanguage.of(request));
     }
 
     @GET

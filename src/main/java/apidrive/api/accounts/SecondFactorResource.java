@@ -60,7 +60,8 @@ public final class SecondFactorResource {
         passwords.confirmUnlessRecent(identity, new Fields(body).only("Password").text("Password"),
                 authenticator.client(request));
         Totp totp = factors.begin(authenticator.actor(identity, request));
-        String uri = totp.uri("API Drive", identity.name() + "@" + url.getHost());
+        String issuer = authenticator.brand().name().replace(':', ' ');  // apps split the label at a colon
+        String uri = totp.uri(issuer, identity.name() + "@" + url.getHost());
         QrCode code = QrCode.of(uri);
         return new Document().with("Secret", totp.secret()).with("Uri", uri).with("Size", code.size())
                 .with("Path", code.path());

@@ -29,6 +29,7 @@ import apidrive.directory.features.share.ShareUpdates;
 import apidrive.directory.features.share.Shares;
 import apidrive.directory.people.mail.LinkMail;
 import apidrive.http.Fields;
+import apidrive.http.RequestLanguage;
 import apidrive.http.auth.Authenticator;
 import apidrive.http.limit.ClientAddresses;
 import jakarta.servlet.http.HttpServletRequest;
@@ -126,7 +127,8 @@ public final class ShareResource {
     public Document mail(@PathParam("id") String id, Document body, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request);
         String to = new Fields(body).only("To").required("To");
-        return new Document().with("Failure", mail.send(Fields.id(id), to, caller).orElse(null));
+        return new Document()
+                .with("Failure", mail.send(Fields.id(id), to, caller, RequestLanguage.of(request)).orElse(null));
     }
 
     /** Says what administrators demand of links, and whether the caller may make any. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
+import apidrive.common.language.Language;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.identity.Account;
@@ -22,6 +23,7 @@ import apidrive.directory.people.credential.Sessions;
 import apidrive.directory.people.mail.PasswordMail;
 import apidrive.directory.people.signin.Passwords;
 import apidrive.http.Fields;
+import apidrive.http.RequestLanguage;
 import apidrive.http.RequestScope;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
@@ -130,7 +132,7 @@ public final class SignInResource {
     @Consumes(Format.JSON_TYPE)
     public void mailLink(Document body, @Context HttpServletRequest request) {
         mail.sendReset(new Fields(body).only("Email").required("Email"), authenticator.client(request),
-                (account, link) -> List.of());
+                RequestLanguage.of(request), (_, _) -> List.of());
     }
 
     /** Returns the account of an invitation or reset link. The token is in the body to keep it out of logs. */
@@ -161,6 +163,7 @@ public final class SignInResource {
     private Response signedIn(Sessions.Device device, HttpServletRequest request,
             Function<Sessions.Device, Sessions.Opened> opening) {
         Sessions.Opened session = opening.apply(device);
+        accounts.languages().recordBrowser(session.identity().requireAccount(), RequestLanguage.of(request));
         String secret = session.secret().text();
         return Response.ok(describe(sessions.authenticate(secret), Optional.of(secret)))
                 .header(HttpHeaders.SET_COOKIE, authenticator.sessionCookie(request, session, device))
@@ -174,6 +177,8 @@ public final class SignInResource {
         return new Document().with("Name", name).with("Account", account.map(Account::name).orElse(null))
                 .with("AccountId", account.map(one -> one.id().toString()).orElse(null))
                 .with("DisplayName", account.map(Account::displayName).orElse(name))
+                .with("Language", account.flatMap(one -> accounts.languages().chosen(one.id())).map(Language::code)
+                        .orElse(null))
                 .with("IsAdministrator", identity.filter(Identity::isAdministrator).isPresent())
                 .with("IsSession", identity.flatMap(Identity::session).isPresent())
                 .with("Csrf", cookie.filter(_ -> identity.isPresent() || needsFactor).map(AuthHeaders::csrfToken)

@@ -7,9 +7,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
+import apidrive.common.brand.Brand;
 import apidrive.common.wire.Digest;
 import apidrive.directory.features.policy.Policies;
 import apidrive.http.RequestLanguage;
@@ -51,6 +53,7 @@ public final class PageFilter extends HttpFilter {
     private static final String FILES_PAGE = "drive/";
     private static final String POLICY = "Content-Security-Policy";
     private static final String NOT_FOUND = "/WEB-INF/not-found.html";
+    private static final String DEFAULT_LOGO = "/shared/logo.svg";
     private static final Map<String, String> TYPES = Map.of("html", "text/html; charset=utf-8",
             "css", "text/css; charset=utf-8", "js", "text/javascript; charset=utf-8", "svg", "image/svg+xml",
             "mjs", "text/javascript; charset=utf-8", "ttf", "font/ttf", "pfb", "application/octet-stream",
@@ -93,8 +96,8 @@ public final class PageFilter extends HttpFilter {
             return;
         }
         boolean isFile = isRead(request) && isPage;
-        if (isFile && path.equals("/lib/logo")) {
-            send(read("/shared/logo.svg"), type("svg"), request, response);
+        if (isFile && path.equals(Brand.LOGO)) {
+            sendLogo(request, response);
             return;
         }
         byte[] file = isFile ? render(path.endsWith("/") ? path + "index.html" : path, request) : null;
@@ -152,13 +155,11 @@ public final class PageFilter extends HttpFilter {
             return site(request).module();
         }
         byte[] file = read(path);
-        boolean isTemplate = file != null && path.endsWith(".html") && !path.startsWith(DOCS);
-        return isTemplate ? site(request).fill(new String(file, StandardCharsets.UTF_8))
-                .getBytes(StandardCharsets.UTF_8) : file;
+        return file == null || path.startsWith(DOCS) ? file : site(request).apply(path, file);
     }
 
-    private static Site site(HttpServletRequest request) {
-        return new Site(RequestLanguage.of(request));
+    private Site site(HttpServletRequest request) {
+        return new Site(RequestLanguage.of(request), policies.brand().current());
     }
 
     /** Returns a file's bytes, or null. Not cached: files are small, and developers edit them while a node runs. */
@@ -201,6 +202,13 @@ public final class PageFilter extends HttpFilter {
         response.setStatus(HttpServletResponse.SC_NOT_FOUND);
         response.setContentType(TYPES.get("html"));
         response.getOutputStream().write(page.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Other sites may show the logo, because e-mails are read there. */
+    private void sendLogo(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        Optional<byte[]> own = policies.brand().current().logo();
+        response.setHeader("Cross-Origin-Resource-Policy", "cross-origin");
+        send(own.isPresent() ? own.get() : read(DEFAULT_LOGO), type(own.isPresent() ? "png" : "svg"), request, response);
     }
 
     /** Sends the start page at another path. A base element keeps its relative links working. */

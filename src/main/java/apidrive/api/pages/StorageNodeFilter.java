@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 
 import apidrive.common.language.Language;
 import apidrive.directory.base.connection.ServingNodes;
+import apidrive.directory.features.policy.KnownBrand;
 import apidrive.http.Answer;
 import apidrive.http.RequestLanguage;
 import apidrive.http.RequestMetrics;
@@ -31,8 +32,8 @@ import jakarta.servlet.http.HttpServletResponse;
  * browser gets a page, the client of a protocol gets that protocol's error, and all others a problem document. It does
  * not redirect, because a client would then send its credentials to a server that it did not choose.
  */
-public record StorageNodeFilter(ProtocolFilter protocols, ServingNodes fullNodes, RequestMetrics requestMetrics)
-        implements Filter {
+public record StorageNodeFilter(ProtocolFilter protocols, ServingNodes fullNodes, KnownBrand brand,
+        RequestMetrics requestMetrics) implements Filter {
     private static final String PAGE = "/WEB-INF/storage-node.html";
     private static final String LINK = "<a class=\"button\" href=\"%1$s/\">%1$s</a>";
 
@@ -59,7 +60,7 @@ public record StorageNodeFilter(ProtocolFilter protocols, ServingNodes fullNodes
         String advice = urls.isEmpty() ? language.translate("No other server answers now. Try again later.")
                 : language.translate("Your files are on these servers:");
         try (InputStream template = request.getServletContext().getResourceAsStream(PAGE)) {
-            String page = new Site(language).fill(new String(template.readAllBytes(), UTF_8))
+            String page = new Site(language, brand.current()).fill(new String(template.readAllBytes(), UTF_8))
                     .replace("{root}", PageFilter.root(RequestPath.of(request)))
                     .replace("{advice}", HtmlEscapers.htmlEscaper().escape(advice))
                     .replace("{servers}", links);

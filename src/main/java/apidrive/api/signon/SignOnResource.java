@@ -5,6 +5,7 @@ import java.util.List;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.identity.Account;
+import apidrive.directory.base.identity.AccountLanguages;
 import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.identity.RecentSignIn;
 import apidrive.directory.people.credential.Sessions;
@@ -14,6 +15,7 @@ import apidrive.directory.people.provider.ProviderAccounts;
 import apidrive.directory.people.provider.ProviderKind;
 import apidrive.directory.people.provider.SignInRules;
 import apidrive.http.Fields;
+import apidrive.http.RequestLanguage;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
@@ -34,12 +36,14 @@ public final class SignOnResource {
     private final OidcFlow flow;
     private final ProviderAccounts accounts;
     private final SignInRules rules;
+    private final AccountLanguages languages;
 
-    public SignOnResource(OidcFlow flow, ProviderAccounts accounts, SignInRules rules) {
+    public SignOnResource(OidcFlow flow, ProviderAccounts accounts, SignInRules rules, AccountLanguages languages) {
         this.authenticator = flow.authenticator();
         this.flow = flow;
         this.accounts = accounts;
         this.rules = rules;
+        this.languages = languages;
     }
 
     /** Returns the names of the providers that sign people in, and the one that the caller's account needs. */
@@ -77,6 +81,7 @@ public final class SignOnResource {
         if (confirms) {
             authenticator.renewSignIn(request, session);
         } else {
+            languages.recordBrowser(account.id(), RequestLanguage.of(request));
             answer.header(HttpHeaders.SET_COOKIE, authenticator.sessionCookie(request, session, device));
         }
         return answer.header(HttpHeaders.SET_COOKIE, flow.cookie(request, "")).build();

@@ -3,6 +3,8 @@ package apidrive.api.sync;
 import java.time.Duration;
 import java.util.List;
 
+import apidrive.common.brand.Brand;
+import apidrive.common.brand.Colour;
 import apidrive.common.wire.Document;
 import apidrive.directory.features.policy.LinkRules;
 
@@ -29,6 +31,22 @@ final class Capabilities {
                 .with("systemtags", new Document().with("enabled", true))
                 .with("dav", dav())
                 .with("files", files());
+    }
+
+    /** The background is a plain colour, so an app loads no picture for it. */
+    static Document theming(Brand brand, String url) {
+        Colour colour = brand.mainColour();
+        String logo = url + (brand.logo().isPresent() ? Brand.LOGO : Brand.ICON);
+        return new Document().with("name", brand.name()).with("productName", brand.name()).with("url", url)
+                .with("slogan", "").with("imprintUrl", brand.legalNotice().orElse(""))
+                .with("privacyUrl", brand.privacyPolicy().orElse(""))
+                .with("color", colour.toString()).with("color-text", colour.text().toString())
+                .with("color-element", colour.onLight().toString())
+                .with("color-element-bright", colour.onLight().toString())
+                .with("color-element-dark", colour.onDark().toString())
+                .with("background", colour.toString()).with("background-text", colour.text().toString())
+                .with("background-plain", true).with("background-default", false)
+                .with("logo", logo).with("logoheader", logo).with("favicon", url + Brand.ICON);
     }
 
     private static Document sharing(LinkRules links, boolean mayLink) {

@@ -18,21 +18,21 @@ public record ServerRoutes(Policies policies, Shares shares) implements SyncRout
     /** The version of Nextcloud whose protocol this is. The apps warn of old ones, so raise it now and then. */
     private static final int MAJOR = 32;
     private static final String VERSION = MAJOR + ".0.0";
-    private static final String PRODUCT = "API Drive";
 
     @Override
     public Map<String, Route> routes() {
-        return Map.of("/status.php", ServerRoutes::status, "/ocs/cloud/capabilities", this::capabilities,
+        return Map.of("/status.php", this::status, "/ocs/cloud/capabilities", this::capabilities,
                 "/drive/status.php", ServerRoutes::redirectFromPage,
                 "/account/status.php", ServerRoutes::redirectFromPage,
                 "/index.php/204", _ -> Answer.of(204));  // by which an app recognizes a captive portal
     }
 
-    private static Answer status(SyncCall call) {
+    private Answer status(SyncCall call) {
         call.requireMethod("GET", "HEAD");
         return Answer.of(new Document().with("installed", true).with("maintenance", false)
                 .with("needsDbUpgrade", false).with("version", VERSION + ".0").with("versionstring", VERSION)
-                .with("edition", "").with("productname", PRODUCT).with("extendedSupport", false), Format.JSON_TYPE);
+                .with("edition", "").with("productname", policies.brand().current().name())
+                .with("extendedSupport", false), Format.JSON_TYPE);
     }
 
     /** The desktop app asks for the address in the browser, which is a page's. A permanent redirect corrects it. */
@@ -46,7 +46,8 @@ public record ServerRoutes(Policies policies, Shares shares) implements SyncRout
         Document version = new Document().with("major", MAJOR).with("minor", 0).with("micro", 0)
                 .with("string", VERSION).with("edition", "").with("extendedSupport", false);
         LinkRules links = policies.current().links();
-        Document capabilities = Capabilities.all(links, links.groups().isEmpty() || mayLink(call));
+        Document capabilities = Capabilities.all(links, links.groups().isEmpty() || mayLink(call))
+                .with("theming", Capabilities.theming(policies.brand().current(), call.driveUrl()));
         return Ocs.ok(new Document().with("version", version).with("capabilities", capabilities), call.http());
     }
 

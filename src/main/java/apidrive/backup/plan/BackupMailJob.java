@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 
 import apidrive.common.health.Check;
 import apidrive.common.job.Job;
+import apidrive.common.language.Language;
 import apidrive.common.mail.Mail;
 import apidrive.common.mail.Mailer;
 import apidrive.common.sql.Database;
@@ -51,8 +52,9 @@ public record BackupMailJob(Database database, BooleanSupplier isDirectoryUp, Ba
         List<String> recipients =
                 database.rows(RECIPIENTS, row -> row.getString(1), status.read().failure().isPresent());
         if (!recipients.isEmpty() && status.claimMail()) {
-            List<String> refusals = recipients.stream().flatMap(to -> mailer.send(new Mail(to,
-                    "API Drive: " + check.reason(), check.advice(), url + "/admin/#backups")).stream()).toList();
+            List<String> refusals = recipients.stream().flatMap(to -> mailer.send(new Mail(to, Language.ENGLISH,
+                    mailer.driveName() + ": " + check.reason(), check.advice(), url + "/admin/#backups")).stream())
+                    .toList();
             if (refusals.size() == recipients.size()) {
                 status.forgetMail();
             }

@@ -2,6 +2,7 @@ package apidrive.common.mail;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import apidrive.common.brand.Brand;
 import apidrive.common.config.NodeConfig;
 import com.google.common.base.Throwables;
 import jakarta.mail.AuthenticationFailedException;
@@ -42,13 +44,22 @@ public final class Mailer implements AutoCloseable {
 
     private final Supplier<Optional<NodeConfig.Smtp>> server;
     private final Listener listener;
+    private final Supplier<Brand> brand;
+    private final URI url;
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(MAX_WAITING), task -> new Thread(task, "apidrive-mail"));
 
-    /** Asks {@code server} for each e-mail, so the mail server can change while the node runs. */
-    public Mailer(Supplier<Optional<NodeConfig.Smtp>> server, Listener listener) {
+    /** Asks {@code server} and {@code brand} for each e-mail, so both can change. {@code url} is the drive's. */
+    public Mailer(Supplier<Optional<NodeConfig.Smtp>> server, Listener listener, Supplier<Brand> brand, URI url) {
         this.server = server;
         this.listener = listener;
+        this.brand = brand;
+        this.url = url;
+    }
+
+    /** The name by which e-mails call the drive. */
+    public String driveName() {
+        return brand.get().name();
     }
 
     /** Whether a mail server is set. The caller must hold no database connection. */
@@ -83,7 +94,7 @@ public final class Mailer implements AutoCloseable {
     private Optional<String> send(Mail mail, NodeConfig.Smtp smtp) {
         Optional<String> failure = Optional.empty();
         try {
-            Transport.send(message(mail, smtp), smtp.url().getUserInfo(), smtp.password());
+            Transport.send(message(mail, smtp, brand.get()), smtp.url().getUserInfo(), smtp.password());
         } catch (MessagingException e) {
             failure = Optional.of(describe(e, smtp.server()));
             LOG.warn("e-mail not sent server={} cause={}", smtp.server(), failure.get());
@@ -122,13 +133,14 @@ public final class Mailer implements AutoCloseable {
         return Session.getInstance(properties);
     }
 
-    private static MimeMessage message(Mail mail, NodeConfig.Smtp smtp) throws MessagingException {
+    private MimeMessage message(Mail mail, NodeConfig.Smtp smtp, Brand shown) throws MessagingException {
         MimeMessage message = new MimeMessage(session(smtp));
         message.setFrom(smtp.from());
         message.setRecipients(Message.RecipientType.TO, mail.to());
         message.setSubject(mail.subject(), UTF_8.name());
         message.setHeader("Auto-Submitted", "auto-generated");  // RFC 3834 §5
-        message.setContent(new MimeMultipart("alternative", part(mail.text(), "plain"), part(mail.html(), "html")));
+        message.setContent(new MimeMultipart("alternative", part(mail.text(shown), "plain"),
+                part(mail.html(shown, url), "html")));
         return message;
     }
 

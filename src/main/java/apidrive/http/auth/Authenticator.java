@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
+import apidrive.common.brand.Brand;
 import apidrive.common.config.PublicAccess;
 import apidrive.common.owner.Owner;
 import apidrive.common.problem.ProblemException;
@@ -191,6 +192,10 @@ public final class Authenticator {
     /** Returns who may use the drive now. Never waits for the directory. */
     public DrivePolicy policy() {
         return policies.current();
+    }
+
+    public Brand brand() {
+        return policies.brand().current();
     }
 
     /** The address of the client, as {@link ClientAddresses#client} writes it. */

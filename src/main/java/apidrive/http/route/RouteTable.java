@@ -62,7 +62,7 @@ public final class RouteTable {
         /api/admin/{files/*,sos/*}                  jax-rs    admin    admin     none    no-store directory
         /api/admin/{dtfc/*,hifadhi/*}               jax-rs    admin    admin     none    no-store directory
         /api/admin/{join-tokens,master-key/*}       jax-rs    admin    admin     none    no-store directory
-        /api/admin/{policy,clock/confirm}           jax-rs    admin    admin     none    no-store directory
+        /api/admin/{policy,brand/*,clock/confirm}   jax-rs    admin    admin     none    no-store directory
         /api/admin/{oidc/*,ldap/*,providers/*}      jax-rs    admin    admin     none    no-store directory
         /api/admin/{second-factor/*,mail/*}         jax-rs    admin    admin     none    no-store directory
         /api/admin/{strangers/*,alerts/*}           jax-rs    admin    admin     none    no-store directory
@@ -84,7 +84,7 @@ public final class RouteTable {
         /api/admin/{changes,changes.csv,search}     jax-rs    admin    admin     none    no-store directory
 
         /{admin/*,shared/*,style.css}               page      all      admin     read
-        /lib/{chart,site}.js                        page      all      admin     read
+        /lib/{chart.js,site.js,logo}                page      all      admin     read
         /{lib/*,docs/*}                             page      all      light     read
         /{,index.html}                              page      all      light     read    directory
         /{start/*,drive/*,view/*,account/*,link/*}  page      all      light     read    directory

@@ -83,6 +83,6 @@ public final class Call {
 
     /** Answers with a document, a list or a stream, as JSON or as a page. */
     public Answer answer(int status, Object body) {
-        return Renderer.stream(Answer.of(status), body, request, target);
+        return Renderer.stream(Answer.of(status), body, request, target, authenticator.brand());
     }
 }

@@ -93,7 +93,7 @@ public record CloudstrypeProtocol(ProtocolName name, Pattern prefixes, List<Rout
         return Answer.of(HttpServletResponse.SC_OK).with("Allow", allow);
     }
 
-    private static Answer failure(Exception thrown, HttpServletRequest request) {
+    private Answer failure(Exception thrown, HttpServletRequest request) {
         Target target;
         try {
             target = Target.of(request);
@@ -101,7 +101,8 @@ public record CloudstrypeProtocol(ProtocolName name, Pattern prefixes, List<Rout
             return Renderer.json(Answer.of(e.problem().status()), new Document().with("detail", e.detail()));
         }
         if (thrown instanceof InvalidField invalid) {
-            return Renderer.render(Answer.of(HttpServletResponse.SC_BAD_REQUEST), invalid.document(), request, target);
+            return Renderer.render(Answer.of(HttpServletResponse.SC_BAD_REQUEST), invalid.document(), request, target,
+                    authenticator.brand());
         }
         Answer answer = ProblemAnswers.of(thrown, request);
         if (answer.status() == HttpServletResponse.SC_UNAUTHORIZED) {
@@ -109,6 +110,6 @@ public record CloudstrypeProtocol(ProtocolName name, Pattern prefixes, List<Rout
                     : answer.with("WWW-Authenticate", AuthHeaders.BEARER_CHALLENGE);
         }
         String detail = thrown instanceof ProblemException problem ? problem.detail() : "the request failed";
-        return Renderer.render(answer, new Document().with("detail", detail), request, target);
+        return Renderer.render(answer, new Document().with("detail", detail), request, target, authenticator.brand());
     }
 }

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Set;
 
+import apidrive.common.brand.Brand;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.JsonStream;
 import apidrive.http.AbortedResponseFilter;
@@ -32,13 +33,13 @@ final class Renderer {
     }
 
     /** Answers with a small body. */
-    static Answer render(Answer answer, Object body, HttpServletRequest request, Target target) {
+    static Answer render(Answer answer, Object body, HttpServletRequest request, Target target, Brand brand) {
         if (!wantsPage(request, target)) {
             return json(answer, body);
         }
         ByteArrayOutputStream page = new ByteArrayOutputStream();
         try {
-            writePage(values(answer, request, target), body, page);
+            writePage(values(answer, request, target, brand), body, page);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -46,7 +47,7 @@ final class Renderer {
     }
 
     /** Answers with a body of any size, which may contain streams. A failure while it is sent aborts the answer. */
-    static Answer stream(Answer answer, Object body, HttpServletRequest request, Target target) {
+    static Answer stream(Answer answer, Object body, HttpServletRequest request, Target target, Brand brand) {
         boolean isPage = wantsPage(request, target);
         if (isPage) {
             answer.with("Content-Security-Policy", POLICY);
@@ -56,7 +57,7 @@ final class Renderer {
                     if (request.getMethod().equals("HEAD")) {
                         out.flush();  // no write would fail if the client left, so all of a tree would be read
                     } else if (isPage) {
-                        writePage(values(answer, request, target), body, out);
+                        writePage(values(answer, request, target, brand), body, out);
                     } else {
                         JsonStream.write(body, out);
                     }
@@ -77,9 +78,9 @@ final class Renderer {
     }
 
     /** Returns the values of the page's placeholders. */
-    private static Map<String, String> values(Answer answer, HttpServletRequest request, Target target) {
+    private static Map<String, String> values(Answer answer, HttpServletRequest request, Target target, Brand brand) {
         return Map.of("root", target.root(), "method", request.getMethod(), "path", target.path(),
-                "status", String.valueOf(answer.status()));
+                "status", String.valueOf(answer.status()), "drive", brand.name());
     }
 
     private static void writePage(Map<String, String> values, Object body, OutputStream out) throws IOException {

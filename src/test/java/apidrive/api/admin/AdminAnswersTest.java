@@ -99,7 +99,8 @@ class AdminAnswersTest {
                 "chunks?id=" + chunk.substring(0, 3), "database", "network/repair", "network/partitions",
                 "network/heal", "shares", "storage", "health", "directory",
                 "network/risk", "network/unreachable-owners", "files", "spaces", "files/public", "hifadhi", "changes",
-                "changes.csv", "reads", "reads.csv", "search", "ldap", "shares/old-links")) {
+                "changes.csv", "reads", "reads.csv", "search", "ldap", "shares/old-links", "brand",
+                "brand/shades/ffcc00")) {
             done(done, admin.get(path));
         }
         done(done, admin.head("events"));
@@ -117,6 +118,7 @@ class AdminAnswersTest {
         done(done, admin.json("POST", "clock/confirm", "Now", Instant.now().toString()));
         done(done, admin.json("PUT", "limits", client.with("Chunks", 5)));
         done(done, admin.json("PUT", "limits", client.with("Chunks", null)));
+        done(done, admin.json("PUT", "brand", "Name", "Example Cloud"));
         done(done, admin.get("clients"));
         done(done, admin.get("strangers"));
         done(done, admin.delete("strangers/192.0.2.7"));

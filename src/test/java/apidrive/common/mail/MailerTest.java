@@ -10,7 +10,9 @@ import java.net.Socket;
 import java.net.URI;
 import java.util.Optional;
 
+import apidrive.common.brand.Brand;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.language.Language;
 import org.junit.jupiter.api.Test;
 
 class MailerTest {
@@ -27,9 +29,10 @@ class MailerTest {
     private static String failure(String scheme, String greeting) throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
                 Mailer mailer = new Mailer(() -> Optional.of(new NodeConfig.Smtp(URI.create(scheme + "://127.0.0.1:"
-                        + server.getLocalPort()), null, "drive@example.org")), (recipient, failure) -> { })) {
+                        + server.getLocalPort()), null, "drive@example.org")), (_, _) -> { },
+                        () -> Brand.DEFAULT, URI.create("https://drive.example"))) {
             new Thread(() -> greet(server, greeting)).start();
-            return mailer.send(new Mail("ada@example.org", "Hello", "Hello")).orElseThrow();
+            return mailer.send(new Mail("ada@example.org", Language.ENGLISH, "Hello", "Hello")).orElseThrow();
         }
     }
 

@@ -169,6 +169,7 @@ class RightsTableTest {
             session | GET review, POST review/remove, POST shares/hand-over
             session | GET account/second-factor, POST account/second-factor, PUT account/second-factor
             session | POST account/second-factor/recovery-codes, POST account/second-factor/removal, PUT account/email
+            session | PUT account/language
             session | PUT account/password, GET account/sessions, DELETE account/sessions/{id}
             session | GET account/credentials, POST account/credentials, DELETE account/credentials/{id}""");
     private static final Map<ProtocolName, List<Row>> PROTOCOLS = Map.of(

@@ -24,6 +24,7 @@ import apidrive.directory.people.signin.PasswordLinks;
 import apidrive.directory.people.signin.Passwords;
 import apidrive.http.DocumentWriter;
 import apidrive.http.Fields;
+import apidrive.http.RequestLanguage;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.Consumes;
@@ -100,7 +101,7 @@ public final class AccountAdminResource {
         Account account = policy.isClaimed() && changes.members().isEmpty() ? accounts.create(draft, actor)
                 : policy.change(changes, actor, connection -> Accounts.create(connection, draft, actor));
         return account.isGroup() ? new Document().with("Name", account.name()).with("Url", null).with("EndsAt", null)
-                : account.email().map(email -> invite(account.name(), email, sendsMail, actor))
+                : account.email().map(email -> invite(account.name(), email, sendsMail, actor, request))
                         .orElseGet(() -> describe(account.name(), passwords.links().create(account.name(), actor)));
     }
 
@@ -140,7 +141,7 @@ public final class AccountAdminResource {
     public Document inviteAgain(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {
         Fields fields = new Fields(body).only("Email", "SendsMail");
         return invite(name, Account.requireEmail(fields.required("Email")), fields.flag("SendsMail").orElse(false),
-                AccessFilter.recentActor(request));
+                AccessFilter.recentActor(request), request);
     }
 
     /** Without {@code role}, a new member becomes an editor, and another keeps its role. */
@@ -179,9 +180,11 @@ public final class AccountAdminResource {
         spaces.setQuota(name, new Fields(body).number("Quota", 0, Long.MAX_VALUE), AccessFilter.actor(request));
     }
 
-    private Document invite(String name, String email, boolean sendsMail, Audit.Actor actor) {
+    private Document invite(String name, String email, boolean sendsMail, Audit.Actor actor,
+            HttpServletRequest request) {
         PasswordLinks.Link link = passwords.links().createInvitation(name, email, actor);
-        Optional<String> failure = sendsMail ? mail.sendInvitation(accounts.get(name), email, link) : Optional.empty();
+        Optional<String> failure = sendsMail
+                ? mail.sendInvitation(accounts.get(name), email, link, RequestLanguage.of(request)) : Optional.empty();
         return describe(name, link).with("SentTo", sendsMail && failure.isEmpty() ? email : null)
                 .with("MailFailure", failure.orElse(null));
     }

@@ -13,11 +13,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 import apidrive.common.job.Job;
+import apidrive.common.language.Language;
 import apidrive.common.mail.Mail;
 import apidrive.common.mail.Mailer;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
+import apidrive.directory.base.identity.AccountLanguages;
 
 /**
  * Sends each person one e-mail about all news since the last: at most one in 15 minutes, and six in 24 hours, whatever
@@ -133,7 +135,7 @@ public final class NewsMailJob implements Job {
 
     private Optional<Mail> claimAlerts(Connection connection, UUID person, String email) throws SQLException {
         List<Alert> alerts = Sql.rows(connection, CLAIM_ALERTS, Alert::of, person);
-        return alerts.isEmpty() ? Optional.empty() : Optional.of(NewsMail.ofAlerts(alerts, email, url));
+        return alerts.isEmpty() ? Optional.empty() : Optional.of(mailTo(connection, person, email).ofAlerts(alerts));
     }
 
     private Optional<Mail> claim(Connection connection, UUID person, Instant now) throws SQLException {
@@ -147,6 +149,11 @@ public final class NewsMailJob implements Job {
         News news = reader.get().choice().select(News.read(connection, person, reader.get().toldUntil(), until));
         Sql.run(connection, ADVANCE, until, !news.isEmpty(), now, person);
         return news.isEmpty() ? Optional.empty()
-                : Optional.of(NewsMail.of(news, news.spaces(connection), reader.get().email(), url));
+                : Optional.of(mailTo(connection, person, reader.get().email()).of(news, news.spaces(connection)));
+    }
+
+    private NewsMail mailTo(Connection connection, UUID person, String email) throws SQLException {
+        Language language = AccountLanguages.ofMail(connection, person).orElse(Language.ENGLISH);
+        return new NewsMail(email, language, mailer.driveName(), url);
     }
 }

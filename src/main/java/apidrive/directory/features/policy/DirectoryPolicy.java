@@ -9,15 +9,24 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 import apidrive.cluster.replication.replica.ClusterView;
+import apidrive.common.brand.Brand;
 import apidrive.common.config.Setting;
 import apidrive.common.sql.Database;
+import apidrive.common.sql.Sql;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.features.policy.PolicyRows.Stored;
 
-/** Reads and changes the policy in the directory. Methods throw DIRECTORY_UNAVAILABLE. Thread-safe. */
+/** Reads and changes the policy and the brand in the directory. Methods throw DIRECTORY_UNAVAILABLE. Thread-safe. */
 public final class DirectoryPolicy {
+    private static final String CHANGED_BRAND = """
+            SELECT version::text, name, colour, legal_notice, privacy_policy, logo, icon FROM directory.brand
+             WHERE version::text <> ?""";
+    private static final String REPLACE_BRAND = """
+            UPDATE directory.brand SET version = gen_random_uuid(), name = ?, colour = ?, legal_notice = ?,
+                   privacy_policy = ?, logo = ?, icon = ?""";
+
     private final Database directory;
     private final Policies policies;
     private final ClusterView network;
@@ -42,6 +51,26 @@ public final class DirectoryPolicy {
             accept(read, stored);
         }
         return policies.current();
+    }
+
+    /** Reads the brand, and makes it the current one of this node. The next call corrects a read that was slow. */
+    public Brand refreshBrand() {
+        directory.first(CHANGED_BRAND, row -> new Document().with(KnownBrand.VERSION, row.getString(1))
+                .with("Name", row.getString(2)).with("Colour", row.getString(3)).with("LegalNotice", row.getString(4))
+                .with("PrivacyPolicy", row.getString(5)).with("Logo", row.getBytes(6)).with("Icon", row.getBytes(7)),
+                policies.brand().version()).ifPresent(policies.brand()::accept);
+        return policies.brand().current();
+    }
+
+    /** Replaces the brand, and returns it. The audit log has the sizes of the pictures. */
+    public Brand replaceBrand(Brand brand, Audit.Actor actor) {
+        Document audited = brand.toDocument().with("Logo", brand.logo().map(png -> png.length).orElse(null))
+                .with("Icon", brand.icon().map(png -> png.length).orElse(null));
+        directory.run(connection -> {
+            Sql.run(connection, REPLACE_BRAND, brand.toDocument().members().values().toArray());
+            Audit.recordSuccess(connection, actor, "change-brand", Format.toJson(audited));
+        });
+        return refreshBrand();
     }
 
     /** Whether this node knows that the drive has an account. */

@@ -20,6 +20,7 @@ public final class Policies {
 
     private final Database database;
     private final List<PolicySetting> ownSettings;
+    private final KnownBrand brand;
     private volatile Optional<DrivePolicy> saved;
     private volatile DrivePolicy current;
 
@@ -30,6 +31,7 @@ public final class Policies {
     public Policies(Database database, NodeId self, NodeConfig config, boolean startsDrive) {
         this.database = database;
         this.ownSettings = PolicySetting.of(self, config);
+        this.brand = new KnownBrand(database);
         this.saved = database.first(READ, row -> DrivePolicy.of(Format.parseJson(row.getString(1))));
         this.current =
                 PolicySetting.apply(ownSettings, saved.orElse(startsDrive ? DrivePolicy.OPEN : DrivePolicy.PRIVATE));
@@ -38,6 +40,10 @@ public final class Policies {
     /** Returns the policy that applies on this node, at once. A change on another node arrives within a second. */
     public DrivePolicy current() {
         return current;
+    }
+
+    public KnownBrand brand() {
+        return brand;
     }
 
     /** Whether the node has ever learned the policy. Until then, a node that joins refuses anonymous clients. */

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the policy of this node current. A node without the directory, such as a storage node, asks a full node.
+ * Keeps policy and brand current. A node without the directory, such as a storage node, asks a full node.
  *
  * @param peers returns the URLs of the nodes that may know the policy; none in an open network
  */
@@ -34,7 +34,7 @@ public record PolicyJob(Policies policies, DirectoryPolicy stored, DirectoryConn
 
     @Override
     public String description() {
-        return "Learns who may use the drive, after an administrator has changed it on any server";
+        return "Learns the rules, name and logo of the drive, after an administrator has changed them on any server";
     }
 
     /** Never throws for an outage, because the back-off after a failure would delay the next change. */
@@ -43,6 +43,7 @@ public record PolicyJob(Policies policies, DirectoryPolicy stored, DirectoryConn
         try {
             if (directory.isUp()) {
                 stored.refresh();
+                stored.refreshBrand();
             } else {
                 askPeer();
             }
@@ -56,7 +57,7 @@ public record PolicyJob(Policies policies, DirectoryPolicy stored, DirectoryConn
     private void askPeer() {
         List<URI> urls = peers.get();
         if (!urls.isEmpty()) {
-            policies.accept(PolicyRoute.ask(client, urls.get(ThreadLocalRandom.current().nextInt(urls.size()))));
+            PolicyRoute.learn(policies, client, urls.get(ThreadLocalRandom.current().nextInt(urls.size())));
         }
     }
 }

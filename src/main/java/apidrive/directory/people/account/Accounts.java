@@ -23,6 +23,7 @@ import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
 import apidrive.common.text.LowerCase;
 import apidrive.directory.base.identity.Account;
+import apidrive.directory.base.identity.AccountLanguages;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.identity.RecentSignIn;
 import apidrive.directory.base.origin.OriginKind;
@@ -88,6 +89,10 @@ public final class Accounts {
 
     public Accounts(Database database) {
         this.database = database;
+    }
+
+    public AccountLanguages languages() {
+        return new AccountLanguages(database);
     }
 
     /** Returns all accounts and groups, sorted by name. Reads them page by page. */

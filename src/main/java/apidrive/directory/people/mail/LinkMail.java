@@ -4,11 +4,15 @@ import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.net.URI;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.FormatStyle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
+import apidrive.common.language.Language;
 import apidrive.common.mail.Mail;
 import apidrive.common.mail.Mailer;
 import apidrive.common.sql.Database;
@@ -32,33 +36,36 @@ public record LinkMail(Database database, Shares shares, Mailer mailer, LoginThr
      * Waits for the mail server, and returns why the e-mail failed, or empty. Throws MALFORMED, NOT_FOUND, FORBIDDEN
      * unless the caller owns the link and it works, and what {@link LoginThrottle#countMailFrom} throws.
      */
-    public Optional<String> send(UUID id, String address, Caller caller) {
+    public Optional<String> send(UUID id, String address, Caller caller, Language language) {
         String to = Account.requireEmail(address);
         Share link = shares.requireOwn(caller, id);
         String secret = shares.secret(link, caller).filter(_ -> link.state() == ShareState.ACTIVE)
                 .orElseThrow(() -> FORBIDDEN.because("you can send only your own links, and only while they work"));
         throttle.countMailFrom(caller.account().orElseThrow());
-        Optional<String> failure = mailer.send(write(link, secret, to));
+        Optional<String> failure = mailer.send(write(link, secret, to, language));
         if (failure.isEmpty()) {
             database.run(connection -> Audit.recordSuccess(connection, caller.actor(), "mail-link", id + " to " + to));
         }
         return failure;
     }
 
-    private Mail write(Share link, String secret, String to) {
-        String name = link.path().isTop() ? "a folder" : "“" + link.path().name() + "”";
-        String subject = link.createdBy()
-                + (link.rights().has(Right.SEE) ? " has shared " + name + " with you" : " asks you for files");
+    private Mail write(Share link, String secret, String to, Language language) {
+        Map<String, String> values = Map.of("sender", link.createdBy(),
+                "name", link.path().isTop() ? "" : link.path().name());
+        String subject = !link.rights().has(Right.SEE) ? language.translate("{sender} asks you for files", values)
+                : link.path().isTop() ? language.translate("{sender} has shared a folder with you", values)
+                : language.translate("{sender} has shared “{name}” with you", values);
         List<String> paragraphs = new ArrayList<>(List.of(subject + "."));
         if (!link.presentation().note().isEmpty()) {
             paragraphs.add(link.presentation().note());
         }
         paragraphs.add(url + "/s/" + secret);
         if (link.hasPassword()) {
-            paragraphs.add("The link needs a password, which you get from " + link.createdBy() + ".");
+            paragraphs.add(language.translate("The link needs a password, which you get from {sender}.", values));
         }
-        link.endsAt().ifPresent(end ->
-                paragraphs.add("It ends on " + end.atOffset(ZoneOffset.UTC).toLocalDate() + " (UTC)."));
-        return new Mail(to, subject, paragraphs);
+        DateTimeFormatter days = DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG).withLocale(language.locale());
+        link.endsAt().map(end -> days.format(end.atOffset(ZoneOffset.UTC))).ifPresent(day ->
+                paragraphs.add(language.translate("The link ends on {day} (UTC).", Map.of("day", day))));
+        return new Mail(to, language, subject, paragraphs);
     }
 }

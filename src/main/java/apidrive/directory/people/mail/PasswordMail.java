@@ -7,9 +7,11 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
+import apidrive.common.language.Language;
 import apidrive.common.mail.Mail;
 import apidrive.common.mail.Mailer;
 import apidrive.directory.base.identity.Account;
@@ -30,19 +32,26 @@ public record PasswordMail(Mailer mailer, Accounts accounts, Passwords passwords
         return url + "/account/#" + link.token().text();
     }
 
-    /** Sends an invitation, and waits for the mail server. Returns why it failed, or empty. */
-    public Optional<String> sendInvitation(Account account, String email, PasswordLinks.Link link) {
-        return mailer.send(new Mail(email, "You are invited to API Drive",
-                "Hello " + account.displayName() + ",",
-                "An administrator has created an account for you on " + url.getHost() + ", where you can store and "
-                        + "share files. Open this link to choose your password. It works once, within a week.",
-                urlOf(link), "You then sign in as \"" + account.name() + "\", or with this e-mail address.",
-                "If you did not expect this invitation, ignore this e-mail."));
+    /** Waits for the mail server; returns why it failed, or empty. The account's language precedes the requested. */
+    public Optional<String> sendInvitation(Account account, String email, PasswordLinks.Link link,
+            Language requested) {
+        Language language = accounts.languages().ofMail(account.id(), requested);
+        Map<String, String> values = Map.of("drive", mailer.driveName(), "name", account.displayName(),
+                "host", url.getHost(), "account", account.name());
+        return mailer.send(new Mail(email, language, language.translate("You are invited to {drive}", values),
+                language.translate("Hello {name},", values),
+                language.translate("An administrator has created an account for you on {host}, where you can store "
+                        + "and share files. Open this link to choose your password. It works once, within a week.",
+                        values),
+                urlOf(link),
+                language.translate("You then sign in as “{account}”, or with this e-mail address.", values),
+                language.translate("If you did not expect this invitation, ignore this e-mail.")));
     }
 
     /** Sends an e-mail that only shows that e-mail works. Returns why it failed, or empty. Throws MALFORMED. */
     public Optional<String> sendTest(String address) {
-        return mailer.send(new Mail(Account.requireEmail(address), "API Drive can send e-mail",
+        return mailer.send(new Mail(Account.requireEmail(address), Language.ENGLISH,
+                mailer.driveName() + " can send e-mail",
                 "An administrator has sent this test. Links in the e-mails of this drive begin with:", url + "/"));
     }
 
@@ -50,9 +59,10 @@ public record PasswordMail(Mailer mailer, Accounts accounts, Passwords passwords
      * Sends a reset link. The account is looked up later, so neither the answer nor its timing reveals whether it
      * exists. Throws MALFORMED, NOT_READY (no mail server), BUSY, and what the {@link LoginThrottle} throws.
      *
+     * @param requested  the language of the request, for an account that has none
      * @param postscript returns further paragraphs
      */
-    public void sendReset(String typed, String client,
+    public void sendReset(String typed, String client, Language requested,
             BiFunction<Account, PasswordLinks.Link, List<String>> postscript) {
         String email = Account.requireEmail(typed);
         if (!mailer.hasServer()) {
@@ -62,7 +72,7 @@ public record PasswordMail(Mailer mailer, Accounts accounts, Passwords passwords
         throttle.countMail(email);
         boolean isQueued = mailer.offer(() -> accounts.findByResetEmail(email)
                 .filter(account -> account.hasPassword() && !account.isDisabled())
-                .flatMap(account -> reset(account, client, postscript)));
+                .flatMap(account -> reset(account, client, requested, postscript)));
         if (!isQueued) {
             throw BUSY.because("too many e-mails are waiting", Duration.ofMinutes(1));
         }
@@ -71,14 +81,19 @@ public record PasswordMail(Mailer mailer, Accounts accounts, Passwords passwords
     /**
      * Returns the e-mail; empty if the address changed before the link was created. A later change revokes the link.
      */
-    private Optional<Mail> reset(Account account, String client,
+    private Optional<Mail> reset(Account account, String client, Language requested,
             BiFunction<Account, PasswordLinks.Link, List<String>> postscript) {
         PasswordLinks.Link link = passwords.links().createMailed(account.name(), client);
-        List<String> paragraphs = new ArrayList<>(List.of("Open this link to choose a new password for your API Drive "
-                + "account \"" + account.name() + "\". It works once, within a day.", urlOf(link),
-                "If you did not ask for this, ignore this e-mail. Your password stays as it is."));
+        Language language = accounts.languages().ofMail(account.id(), requested);
+        Map<String, String> values = Map.of("drive", mailer.driveName(), "account", account.name());
+        List<String> paragraphs = new ArrayList<>(List.of(
+                language.translate("Open this link to choose a new password for your {drive} account “{account}”. "
+                        + "It works once, within a day.", values),
+                urlOf(link),
+                language.translate("If you did not ask for this, ignore this e-mail. Your password stays as it is.")));
         paragraphs.addAll(postscript.apply(account, link));
         return accounts.findByName(account.name()).filter(current -> current.email().equals(account.email()))
-                .map(current -> new Mail(current.email().orElseThrow(), "Reset your API Drive password", paragraphs));
+                .map(current -> new Mail(current.email().orElseThrow(), language,
+                        language.translate("Reset your {drive} password", values), paragraphs));
     }
 }

@@ -12,6 +12,7 @@ import apidrive.directory.base.identity.Identity;
 import apidrive.directory.people.account.AccountUpdate;
 import apidrive.directory.people.credential.Sessions;
 import apidrive.http.Answer;
+import apidrive.http.RequestLanguage;
 import apidrive.http.auth.AuthHeaders;
 import apidrive.http.auth.Authenticator;
 import apidrive.legacy.cloudstrype.Call;
@@ -85,7 +86,8 @@ record RestAuthRoutes(AuthParts parts) {
         call.requireSameOrigin();
         String email = Account.parseEmail(Input.of(call).required("email"))
                 .orElseThrow(() -> new InvalidField("email", "an e-mail address looks like ada@example.org"));
-        parts.mail().sendReset(email, parts.authenticator().client(call.request()));
+        parts.mail().sendReset(email, parts.authenticator().client(call.request()),
+                RequestLanguage.of(call.request()));
         return done(call, "Password reset e-mail has been sent.");
     }
 

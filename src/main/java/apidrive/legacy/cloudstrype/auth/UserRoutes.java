@@ -16,6 +16,7 @@ import apidrive.directory.people.account.AccountUpdate;
 import apidrive.directory.people.account.Accounts;
 import apidrive.directory.people.credential.Sessions;
 import apidrive.http.Answer;
+import apidrive.http.RequestLanguage;
 import apidrive.legacy.cloudstrype.Call;
 import apidrive.legacy.cloudstrype.Input;
 import apidrive.legacy.cloudstrype.Route;
@@ -58,12 +59,13 @@ record UserRoutes(AuthParts parts) {
         Accounts.Draft draft = Accounts.Draft.person(name, Users.displayName(input, ""), input.text("email"));
         if (isAdministrator) {
             parts.passwords().createAccount(draft, input.required("password"), call.actor());
-            return call.answer(HttpServletResponse.SC_CREATED, welcome(name));
+            return call.answer(HttpServletResponse.SC_CREATED, welcome(name, call));
         }
         requireOpenRegistration();  // again, because the body may have come slowly
         Sessions.Opened session = parts.passwords().register(draft, input.required("password"),
                 parts.authenticator().device(call.request(), Sessions.Kind.PROGRAM));
-        return call.answer(HttpServletResponse.SC_CREATED, new TokenRoutes(parts).withTokens(welcome(name), session));
+        return call.answer(HttpServletResponse.SC_CREATED,
+                new TokenRoutes(parts).withTokens(welcome(name, call), session));
     }
 
     private void requireOpenRegistration() {
@@ -72,9 +74,9 @@ record UserRoutes(AuthParts parts) {
         }
     }
 
-    private Document welcome(String name) {
+    private Document welcome(String name, Call call) {
         Account account = parts.accounts().get(name);
-        parts.mail().sendWelcome(account);
+        parts.mail().sendWelcome(account, RequestLanguage.of(call.request()));
         return Users.user(account);
     }
 

@@ -18,7 +18,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
+import apidrive.common.brand.Brand;
 import apidrive.common.config.NodeConfig;
+import apidrive.common.language.Language;
 import apidrive.common.mail.Mail;
 import apidrive.common.mail.Mailer;
 import apidrive.common.sql.Database;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.Test;
 class NewsTest {
     private static final String NEWS = "/api/drive/account/news";
     private static final URI URL = URI.create("https://drive.example");
+    private static final NewsMail TO_ADA = new NewsMail("ada@example.org", Language.ENGLISH, "API Drive", URL);
 
     private static GreenMail smtp;
     private static TestNode node;
@@ -61,7 +64,8 @@ class NewsTest {
         stranger = TestClient.of(node);
         ada = person("ada");
         mailer = new Mailer(() -> Optional.of(new NodeConfig.Smtp(URI.create("smtp://127.0.0.1:" + setup.getPort()),
-                null, "drive@example.org")), new MailStatus(new Database(node.directory().runner())));
+                null, "drive@example.org")), new MailStatus(new Database(node.directory().runner())),
+                () -> Brand.DEFAULT, URL);
         job = new NewsMailJob(new Database(node.directory().runner()), () -> true, mailer, URL);
     }
 
@@ -141,11 +145,19 @@ class NewsTest {
     }
 
     @Test
+    void news_come_in_the_language_that_the_person_chose() {
+        person("uta").ok("PUT", "/api/drive/account/language", "Language", "de");
+        share(ada, "ada/", "With", "uta");
+
+        assertThat(mailsAfter(3, "uta")).singleElement().asString().contains("„ada“ hat den Ordner „ada“");
+    }
+
+    @Test
     void names_a_whole_space_by_its_display_name() {
         News news = new News(List.of(), List.of(new News.Arrival(FilePath.parse("koln", ""), 1, List.of(),
                 Instant.EPOCH)), List.of(new News.Stop("koln", "Ada", 1, Instant.EPOCH)));
 
-        assertThat(NewsMail.of(news, Map.of("koln", "Projekte Köln"), "ada@example.org", URL).toString())
+        assertThat(TO_ADA.of(news, Map.of("koln", "Projekte Köln")).toString())
                 .contains("the folder “Projekte Köln”", "stopped in “Projekte Köln”").doesNotContain("koln");
     }
 
@@ -155,7 +167,7 @@ class NewsTest {
         News news = new News(List.of(), List.of(new News.Arrival(folder, 1_000,
                 List.of("https://evil.com/\u02ee <b>''", "é".repeat(64)), Instant.EPOCH)), List.of());
 
-        Mail mail = NewsMail.of(news, Map.of(), "ada@example.org", URL);
+        Mail mail = TO_ADA.of(news, Map.of());
 
         assertThat(mail.subject()).isEqualTo("Files have arrived in API Drive");
         assertThat(mail.paragraphs().get(0)).isEqualTo("1,000 files have arrived in the folder “x Bcc a evil com” "

@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
 import apidrive.app.TestNetwork;
 import apidrive.app.TestNode;
+import apidrive.common.brand.Brand;
 import apidrive.common.wire.Document;
 import apidrive.testing.Ports;
 import apidrive.testing.TestClient;
@@ -26,6 +29,8 @@ class PolicyIT {
     private static final String ACCOUNTS = "/api/admin/accounts";
     private static final String CHUNK = "/api/drive/chunk";
     private static final Map<String, String> CLOSED = TestNetwork.closed(TestNode.NETWORK_KEY_FILE);
+    private static final byte[] LOGO =
+            Arrays.copyOf(HexFormat.of().parseHex("89504e470d0a1a0a"), Brand.MAX_PICTURE_BYTES);
     private static final Document PRIVATE =
             new Document().with("PublicAccess", "none").with("OlderProtocols", List.of());
 
@@ -119,10 +124,13 @@ class PolicyIT {
                     await().until(() -> !canRead(second) && !canRead(storage));
                     administrator(second).ok("PUT", POLICY, "PublicAccess", "read");
                     await().until(() -> canRead(first) && canRead(storage));
+                    administrator(first).ok("PUT", "/api/admin/brand", "Name", "Example Cloud", "Logo", LOGO);
+                    await().until(() -> hasBrand(second) && hasBrand(storage));
                 }
             }
             try (TestNode alone = TestNode.start(disk, settings)) {
                 assertThat(canRead(alone)).isTrue();
+                assertThat(hasBrand(alone)).isTrue();
                 assertThat(TestClient.of(alone).write(CHUNK, "new")).isEqualTo(401);
             }
         }
@@ -198,6 +206,11 @@ class PolicyIT {
 
     private String missingKey() {
         return folder.resolve("missing").toString();
+    }
+
+    private static boolean hasBrand(TestNode node) {
+        return TestClient.of(node).read("/admin/").contains("Example Cloud")
+                && Arrays.equals(TestClient.of(node).get(Brand.LOGO).bytes(), LOGO);
     }
 
     private static boolean canRead(TestNode node) {

@@ -232,7 +232,7 @@ class CloudstrypeAccountsTest {
     @Test
     void mails_a_welcome_and_a_reset_link_that_works_once() throws Exception {
         TestClient dan = createUser(admin, "dan");
-        assertThat(mail("dan", 0)).contains("\"dan\" is ready");
+        assertThat(mail("dan", 0)).contains("“dan” is ready");
 
         assertThat(expect(stranger, 200, RESET, "email", "unknown@example.org"))
                 .isEqualTo(expect(stranger, 200, RESET, "email", "dan@example.org"));
