@@ -150,7 +150,7 @@ const BY_REASON = {
 
 /**
  * The message for a problem document (RFC 9457). In English, that is the server’s own, which is the most exact.
- * @param {{type?: string, detail: string, Reason?: string, Limit?: number, Name?: string,
+ * @param {{type: string, detail: string, Reason?: string, Limit?: number, Name?: string,
  *   Person?: string, Time?: string}} problem
  * @returns {string}
  */
@@ -162,6 +162,6 @@ export function explain({ type, detail, Reason, Limit, Name, Person, Time }) {
   if (end) {
     return retained({ time: exactTime(end) });
   }
-  const message = BY_REASON[Reason] ?? BY_TYPE[type?.replace(TYPE_PREFIX, '')] ?? general;
+  const message = BY_REASON[Reason] ?? BY_TYPE[type.replace(TYPE_PREFIX, '')] ?? general;
   return message({ detail, limit: Limit, name: Name, person: Person, time: Time && exactTime(Time) });
 }
