@@ -1,4 +1,4 @@
-package apidrive.api.pages;
+package apidrive.api.admin;
 
 import static apidrive.testing.TestAccounts.PASSWORD;
 import static apidrive.testing.TestAccounts.administrator;
@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import apidrive.api.pages.PageBrowser;
 import apidrive.app.TestNode;
 import apidrive.common.brand.Colour;
 import apidrive.testing.TestClient;
