@@ -1,4 +1,4 @@
-// What another system has answered. It cannot be translated, so it stands below a sentence that says what has happened.
+// What another system has answered. It cannot be translated, so it stands below a sentence that explains it.
 
 import { el } from '../../shared/dom.js';
 

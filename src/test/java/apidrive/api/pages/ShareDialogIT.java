@@ -88,8 +88,8 @@ class ShareDialogIT extends PageFixture {
         browser.awaitText("Jonas Weber: For Friday");
         browser.assertFitsAndIsAccessible("share-received-note");
         openTheDialog();
-        assertThat(browser.find("dialog.sheet").getText()).contains("Projekte Köln", "Manager: Mara Lind",
-                "Viewer: Tom Bäcker", "Jonas Weber", "Please check the prices", "Revision",
+        assertThat(browser.find("dialog.sheet").getText()).contains("Projekte Köln", "Mara Lind\nManager",
+                "Tom Bäcker\nViewer", "Jonas Weber", "Please check the prices", "Revision",
                 "through the folder “Clients”", "1 item in this folder").doesNotContain("Priya");
     }
 
