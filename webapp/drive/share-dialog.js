@@ -76,7 +76,7 @@ function peoplePanel(target, create) {
     accepts: ({ Name }) => Name !== target.Space,
   });
   return form([
-    el('div', { class: 'columns' }, picker.element, endFields(NO_RULES)),
+    el('div', { class: 'columns broad' }, picker.element, endFields(NO_RULES)),
     rightsField(t('They can'), target),
     noteFields(t('Add a note')),
   ], [submit(t('Share'))], async (values) => {
