@@ -106,7 +106,7 @@ class ShareDialogIT extends PageFixture {
         browser.type("email", "kim@example.com, lee@example.com");
         browser.assertFitsAndIsAccessible("share-mail");
         browser.click("Send");
-        browser.awaitText("The link is sent to kim@example.com, lee@example.com");
+        browser.awaitText("The link is sent to kim@example.com and lee@example.com");
         browser.click("Done");
         browser.click("Create another link");
         browser.clickOn("dialog.sheet summary");
