@@ -272,7 +272,7 @@ class DrivePageIT extends DrivePageFixture {
         browser.click("Create link");
 
         browser.awaitText("0 of 3 downloads used");
-        assertThat(browser.text()).contains("can see · can download · can delete · until");
+        assertThat(browser.text()).contains("can see, download and delete · until");
         browser.click("Close: Share “Drafts”");
     }
 
