@@ -55,7 +55,7 @@ class NamesPagesIT extends OwnNodePageFixture {
         shows("The members of Projekte Köln", "Tom Bäcker", "Document (DOCX)");
         browser.assertFitsAndIsAccessible("names-details");
         browser.click("Activity");
-        shows("Tom Bäcker\n\nShared “offer.docx” with Mara Lind");
+        shows("Tom Bäcker\nShared “offer.docx” with Mara Lind");
         open("/drive/#undo=zzthomas", "Tom Bäcker");
         open("/account/#groups", "Projekte Köln");
         browser.click("Members: Projekte Köln");
