@@ -157,7 +157,7 @@ function finish({ file, path, transfer, row, onAdded, list }) {
   row.end('done', path.endsWith('/') ? outcome : `${outcome} · ${bytes(file.size)}`);
   row.warn(pathWarning(path));
   row.actions();
-  list.done++;
+  list.done += path.endsWith('/') ? 0 : 1;
   list.added.push(row);
   if (list.added.length > MAX_ROWS) {
     list.added.shift().remove();
