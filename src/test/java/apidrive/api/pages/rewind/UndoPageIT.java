@@ -83,7 +83,7 @@ class UndoPageIT extends OwnNodePageFixture {
         Damage damage = Damage.of("mara");
         openAs("mara", "/account/#apps");
 
-        browser.awaitText("Undo changes");
+        browser.awaitText("Laptop");
         browser.assertFitsAndIsAccessible("undo-keys");
         browser.click("Undo changes: Laptop");
         browser.awaitText("go back to the moment");
@@ -309,7 +309,7 @@ class UndoPageIT extends OwnNodePageFixture {
         browser.await("the alert", () -> admin.read("/api/admin/alerts").contains(damage.laptopId()));
         openAsOperator("overview");
 
-        browser.click(By.xpath("//li[contains(., 'of xena')]//button[. = 'Stop and undo']"));
+        browser.click(By.xpath("//li[contains(., 'xena · ')]//button[. = 'Stop and undo']"));
         browser.click("Disconnect and undo");
 
         browser.awaitText("The changes are undone");
