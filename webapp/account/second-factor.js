@@ -77,7 +77,7 @@ function askForFirstCode(key, show, done) {
     qrFigure(key, t('QR code for your authenticator app'), ''),
     el('div', { class: 'line' },
       el('div', { class: 'labelled' }, t('Or type this key into the app'),
-        el('span', { class: 'factor-key' }, key.Secret.replace(/.{4}(?!$)/g, '$& '))),
+        el('span', { class: 'factor-key', translate: 'no' }, key.Secret.replace(/.{4}(?!$)/g, '$& '))),
       button(t('Copy'), ({ currentTarget }) => copyWithFeedback(currentTarget, key.Secret), '', t('Key'))),
     form([codeField(t('Six digits. Your other browsers are signed out; app passwords and access keys keep working.'))],
       [submit(t('Turn on'))], async ({ code }) => showCodes(await send('PUT', FACTOR, { Code: code }), show, done)),

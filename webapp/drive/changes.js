@@ -265,11 +265,13 @@ export async function emptyTrash(Space) {
     const values = { count: entries.length, owner: quoted({ Space, Path: '' }) };
     const text = Space === account.name
       ? t(
-        'This deletes {count, plural, one {# item} other {# items}} from {owner} forever. Deleted files of groups and of other people stay in the trash.',
+        'This deletes {count, plural, one {# item} other {# items}} from {owner} forever. '
+          + 'Deleted files of groups and of other people stay in the trash.',
         values,
       )
       : t(
-        'This deletes {count, plural, one {# item} other {# items}} from {owner} forever, also what other people have deleted there.',
+        'This deletes {count, plural, one {# item} other {# items}} from {owner} forever, '
+          + 'also what other people have deleted there.',
         values,
       );
     confirmPurge(t('Empty the trash of {owner}?', values), text, async () => entries);

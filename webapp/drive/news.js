@@ -8,7 +8,7 @@ import { drive, send } from '../shared/http.js';
 import { faceTile, iconTile } from '../shared/icons.js';
 import { t } from '../shared/language.js';
 import { row } from '../shared/parts.js';
-import { isFolder, nameOf, noteOf, tileOf } from '../shared/shares.js';
+import { creatorOf, isFolder, nameOf, noteOf, tileOf } from '../shared/shares.js';
 import { isOwn } from './account.js';
 import { folderHash } from './address.js';
 
@@ -19,8 +19,8 @@ export async function openNews({ Alerts, Shares, Arrivals, StoppedLinks, Until }
     ...Shares.map((share) => ({
       ...share,
       At: share.CreatedAt,
-      tile: faceTile(share.CreatedBy),
-      about: t('{name} shared this with you', { name: share.CreatedBy }),
+      tile: faceTile(creatorOf(share)),
+      about: t('{name} shared this with you', { name: creatorOf(share) }),
       href: isFolder(share) ? folderHash(share) : '#received',
     })),
     ...Arrivals.map((arrival) => ({ ...arrival, about: aboutArrival(arrival), href: folderHash(arrival) })),

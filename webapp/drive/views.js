@@ -3,7 +3,7 @@
 // `isOrdered`, its items cannot be sorted in another way. If it has `isStale`, that resolves with true once it has
 // changed on the server. A view of an earlier time has the folder `past` instead of `folder`.
 
-import { isActive, isBucket, noteOf, subjectOf } from '../shared/shares.js';
+import { creatorOf, isActive, isBucket, noteOf, subjectOf } from '../shared/shares.js';
 import { list } from '../shared/format.js';
 import { takeOverButton } from '../shared/hand-over.js';
 import { HttpError } from '../shared/http.js';
@@ -49,7 +49,7 @@ const trash = async (accountLoaded, names) => (await import('./trash.js')).trash
 const VIEWS = new Map(Object.entries({ files, past, search, recent, favourites, received, shared, trash }));
 
 const sharesOf = (item) => account.shares.filter((share) => isSame(share, item));
-const sharersOf = (item) => account.received.filter((share) => contains(share, item)).map((share) => share.CreatedBy);
+const sharersOf = (item) => account.received.filter((share) => contains(share, item)).map(creatorOf);
 const distinct = (texts) => [...new Set(texts)].join(', ');
 const keyOf = ({ Space, Path }) => `${Space}/${Path}`;
 
@@ -138,7 +138,7 @@ function audienceOf(folder) {
   }
   const noted = account.received.filter((share) => share.Note && contains(share, folder));
   if (isReceived(folder) && noted.length > 0) {
-    return noted.map(({ CreatedBy, Note }) => noteOf({ Note: `${CreatedBy}: ${Note}` }));
+    return noted.map((share) => noteOf({ Note: `${creatorOf(share)}: ${share.Note}` }));
   }
   if (isViewer(folder) && !may('add', folder)) {
     return t('You are a viewer in this group: you can open and download these files.');

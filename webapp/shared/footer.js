@@ -3,7 +3,7 @@
 import { legalLinks } from './brand.js';
 import { el } from './dom.js';
 import { icon } from './icons.js';
-import { language, languages, t } from './language.js';
+import { language, nameOfLanguage, t } from './language.js';
 
 const preferences = () => import('./preferences.js');
 const choice = (picture, label, click) =>
@@ -12,7 +12,6 @@ const choice = (picture, label, click) =>
 const footer = document.querySelector('body > footer');
 footer.append(...legalLinks().map(([text, href]) => el('a', { href, target: '_blank' }, text)));
 if (!document.body.hasAttribute('data-english')) {
-  const [, name] = languages().find(([code]) => code === language);
-  footer.append(choice('language', name, async () => (await preferences()).askForLanguage()));
+  footer.append(choice('language', nameOfLanguage(language), async () => (await preferences()).askForLanguage()));
 }
 footer.append(choice('theme', t('Appearance'), async () => (await preferences()).askForTheme()));

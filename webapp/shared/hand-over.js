@@ -6,7 +6,7 @@ import { button, form, openDialog, submit } from './forms.js';
 import { drive, send } from './http.js';
 import { t } from './language.js';
 import { allEntries, batches } from './paging.js';
-import { grantOf } from './shares.js';
+import { creatorOf, grantOf } from './shares.js';
 import { tickList } from './ticks.js';
 
 const MAX_IDS = 1_000; // that the server takes in one request
@@ -21,7 +21,7 @@ export function linkList(legend, links, isTicked = ({ IsLowRisk }) => IsLowRisk)
       id: link.Id,
       isTicked: isTicked(link),
       label: link.Path === '' ? t('All files of {name}', { name: displayName(link.Space) }) : placeOf(link),
-      hints: [[grantOf(link), t('by {name}', { name: link.CreatedBy })].join(' · ')],
+      hints: [[grantOf(link), t('by {name}', { name: creatorOf(link) })].join(' · ')],
     })));
   element.firstChild.after(
     el('p', { class: 'soft' },

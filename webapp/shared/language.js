@@ -65,12 +65,17 @@ function insert(text, values) {
   });
 }
 
-/** The languages to choose from, as pairs of a code and the language's own name for itself. */
-export const languages = () =>
-  site.Languages.map((code) => {
-    const name = new Intl.DisplayNames(code, { type: 'language' }).of(code);
-    return [code, name.charAt(0).toLocaleUpperCase(code) + name.slice(1)];
-  });
+/** The codes of the languages to choose from. */
+export const languages = site.Languages;
+
+/**
+ * What a language calls itself, such as "Français".
+ * @param {string} code
+ */
+export function nameOfLanguage(code) {
+  const name = new Intl.DisplayNames(code, { type: 'language' }).of(code);
+  return name.charAt(0).toLocaleUpperCase(code) + name.slice(1);
+}
 
 /** The code of the language that was chosen in this browser; null if the pages follow the browser's settings. */
 export const chosenLanguage = () => new RegExp(`(?:^|; )${COOKIE}=(\\w+)`).exec(document.cookie)?.[1] ?? null;

@@ -49,7 +49,7 @@ export function peoplePicker(label, attributes, { among, accepts = () => true, o
   const status = el('span', { class: 'spoken', role: 'status' });
   const labelled = field(label, {
     maxlength: 254,
-    placeholder: among ? t('Name') : t('Name or e-mail address'),
+    placeholder: among ? t('Name') : t('Name or e-mail'),
     ...VERBATIM,
     ...attributes,
     role: 'combobox',

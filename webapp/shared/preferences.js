@@ -2,7 +2,7 @@
 
 import { el } from './dom.js';
 import { button, doneButton, form, openDialog, option, submit } from './forms.js';
-import { chosenLanguage, languages, t } from './language.js';
+import { chosenLanguage, languages, nameOfLanguage, t } from './language.js';
 import { useLanguage } from './session.js';
 
 const root = document.documentElement;
@@ -11,7 +11,7 @@ export function askForLanguage() {
   const dialog = openDialog(t('Language'));
   const choices = [
     ['', t('Same as the browser')],
-    ...languages().map(([code, name]) => [code, el('span', { lang: code }, name)]),
+    ...languages.map((code) => [code, el('span', { lang: code }, nameOfLanguage(code))]),
   ];
   dialog.show(
     form([

@@ -102,7 +102,8 @@ async function removeAll(items, progress) {
   for (const [index, batch] of batches(items, MAX_IDS).entries()) {
     progress.textContent = t('Removing: {done} of {count} done.', { done: index * MAX_IDS, count: items.length });
     for (const { Id, Detail } of await removeEntries(batch.map(({ id }) => id))) {
-      failures.push(`${batch.find(({ id }) => id === Id).label} · ${sentence(Detail)}`);
+      const { label } = batch.find(({ id }) => id === Id);
+      failures.push(`${label} · ${t('It could not be removed.')} ${sentence(Detail)}`);
     }
   }
   return failures;

@@ -31,10 +31,10 @@ const USUAL_RIGHTS = {
 const AUDIENCES = new Map([['everybody', t('Anyone')], ['all accounts', t('All accounts')], [null, t('S3 clients')]]);
 /** The badge and the explanation of each state in which a share gives no access. */
 const PROBLEMS = {
-  stopped: [t('Stopped'), ({ CreatedBy }) => t('{name} may no longer share this', { name: CreatedBy })],
+  stopped: [t('Stopped'), (share) => t('{name} may no longer share this', { name: creatorOf(share) })],
   forbidden: [
     t('Stopped'),
-    ({ CreatedBy }) => t('administrators do not allow links of {name}', { name: CreatedBy }),
+    (share) => t('administrators do not allow links of {name}', { name: creatorOf(share) }),
   ],
   ended: [t('Ended'), ({ EndsAt }) => t('ended on {time}', { time: exactTime(EndsAt) })],
   'used-up': [
@@ -148,3 +148,8 @@ export async function allShares(route) {
   const shares = await allEntries(route);
   return shares.sort((one, other) => new Date(other.CreatedAt).getTime() - new Date(one.CreatedAt).getTime());
 }
+
+/** The name of the person who made a share. The API has English words for those without an account. */
+export const creatorOf = ({ CreatedBy }) =>
+  new Map([['An administrator', t('An administrator')], ['A former colleague', t('A former colleague')]])
+    .get(CreatedBy) ?? CreatedBy;

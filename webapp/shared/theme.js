@@ -1,4 +1,4 @@
-// Applies the theme that preferences.js has saved. This is a classic script, because it must run before the first paint.
+// Applies the theme that preferences.js has saved. This is a classic script, so it runs before the first paint.
 try {
   document.documentElement.dataset.theme = localStorage.getItem('theme') ?? 'system';
 } catch {

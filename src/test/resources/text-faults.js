@@ -1,16 +1,17 @@
 // Returns what is wrong with the texts of a page in the made-up language: words in Latin letters, translations that
 // are cut off, and dialogs that do not fit the screen. The argument lists the Latin words that are the test's own.
 
-const allowed = new Set(arguments[0]);
+const allowed = new RegExp(`\\b(${arguments[0].join('|')})\\b`, 'gi');
 const VERBATIM = 'code, pre, kbd, samp, script, style, noscript, textarea, [translate=no]';
 const ADDRESS = /\w+:\/\/\S+|\S+@\S+/g;
 const TRANSLATED = /\p{Script=Greek}/u;
+const NAME = /\p{Script=Cyrillic}/u;
 const SLACK = 1.5; // px
 const faults = new Set();
 const top = [...document.querySelectorAll('dialog[open]')].at(-1);
 
 function checkWords(text) {
-  const words = (text.replace(ADDRESS, '').match(/[A-Za-z]{2,}/g) ?? []).filter((word) => !allowed.has(word));
+  const words = text.replace(ADDRESS, '').replace(allowed, '').match(/[A-Za-z]{2,}/g) ?? [];
   if (words.length > 0) {
     faults.add(`English: ${words.join(' ')} in “${text.trim()}”`);
   }
@@ -53,7 +54,9 @@ for (const element of document.body.querySelectorAll('*')) {
     continue;
   }
   ['aria-label', 'title', 'placeholder', 'alt'].forEach((name) => checkWords(element.getAttribute(name) ?? ''));
-  ['::before', '::after'].forEach((part) => checkWords(/^"(.*)"/.exec(getComputedStyle(element, part).content)?.[1] ?? ''));
+  for (const part of ['::before', '::after']) {
+    checkWords(/^"(.*)"/.exec(getComputedStyle(element, part).content)?.[1] ?? '');
+  }
   const inField = element.matches('select') ? element.selectedOptions[0]?.text : element.placeholder;
   if (TRANSLATED.test(inField) && overflowsField(inField, element)) {
     faults.add(`cut off: “${inField}”`);
@@ -62,7 +65,9 @@ for (const element of document.body.querySelectorAll('*')) {
     checkWords(node.data);
     const range = document.createRange();
     range.selectNode(node);
-    if (TRANSLATED.test(node.data) && [...range.getClientRects()].some((box) => isClipped(box, element))) {
+    const mayBeShortened = NAME.test(node.data) && element.closest('#file-rows'); // a row has one line for each cell
+    const isCutOff = [...range.getClientRects()].some((box) => isClipped(box, element));
+    if (TRANSLATED.test(node.data) && isCutOff && !mayBeShortened) {
       faults.add(`cut off: “${node.data.trim()}”`);
     }
   }

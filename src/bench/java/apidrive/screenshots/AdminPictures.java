@@ -32,7 +32,8 @@ record AdminPictures(Page page, Stage stage) {
         });
         pictures.put("administer-reset-password", () -> edit("jonas").click("Reset password").click("Create link")
                 .see("It works once").dialog());
-        pictures.put("administer-leaving", () -> edit("tom").click("Leaves…").fill("successor", "Priya Nair").dialog());
+        pictures.put("administer-leaving", () -> edit("tom").click("Leaves…")
+                .fill("successor", "Priya Nair").dialog());
         pictures.put("administer-break-in", () -> edit("tom").click("Review").see("Hotel Seeblick").dialog());
         pictures.put("administer-reads", () -> {
             String files = "drive/files/marketing/Campaigns/";

@@ -41,7 +41,7 @@ final class Icons {
     private static Map<String, String> read(Set<String> names) throws IOException {
         Map<String, String> paths = new HashMap<>();
         try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(),
-                PageFilter.library("tabler__icons", "tabler-nodes-outline.json"))) {
+                OwnResources.library("tabler__icons", "tabler-nodes-outline.json"))) {
             String icon = null;
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
                 if (token == JsonToken.PROPERTY_NAME && json.streamReadContext().getParent().inRoot()) {

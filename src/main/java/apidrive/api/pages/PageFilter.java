@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.regex.Pattern;
 
 import apidrive.common.brand.Brand;
@@ -41,8 +40,6 @@ public final class PageFilter extends HttpFilter {
             "/lib/pdfjs/standard_fonts/", List.of("pdfjs-dist", "standard_fonts/"),
             "/lib/pdfjs/wasm/", List.of("pdfjs-dist", "wasm/"),  // has a JPEG 2000 decoder in JavaScript
             "/lib/pdfjs/cmaps/", List.of("pdfjs-dist", "cmaps/"));
-    private static final String JAR = "META-INF/maven/org.webjars.npm/%s/pom.properties";
-    private static final String FILE = "META-INF/resources/webjars/%s/%s/%s";
     private static final String DOCS = "/docs/";
     private static final String LINKS = "/s/";
     private static final String LINK_PAGE = "/link/";
@@ -181,16 +178,7 @@ public final class PageFilter extends HttpFilter {
         String key = LIBRARIES.containsKey(path) ? path : path.substring(0, path.lastIndexOf('/') + 1);
         List<String> jarAndPath = LIBRARIES.get(key);
         return jarAndPath == null ? getServletContext().getResourceAsStream(path)
-                : library(jarAndPath.get(0), jarAndPath.get(1) + path.substring(key.length()));
-    }
-
-    /** Opens a file in a WebJar. The version is read from the jar, so only the pom has to name it. */
-    static InputStream library(String name, String file) throws IOException {
-        Properties jar = new Properties();
-        try (InputStream in = OwnResources.open(JAR.formatted(name))) {
-            jar.load(in);
-        }
-        return OwnResources.open(FILE.formatted(name, jar.getProperty("version"), file));
+                : OwnResources.library(jarAndPath.get(0), jarAndPath.get(1) + path.substring(key.length()));
     }
 
     /**
@@ -208,7 +196,8 @@ public final class PageFilter extends HttpFilter {
     private void sendLogo(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Optional<byte[]> own = policies.brand().current().logo();
         response.setHeader("Cross-Origin-Resource-Policy", "cross-origin");
-        send(own.isPresent() ? own.get() : read(DEFAULT_LOGO), type(own.isPresent() ? "png" : "svg"), request, response);
+        byte[] logo = own.isPresent() ? own.get() : read(DEFAULT_LOGO);
+        send(logo, type(own.isPresent() ? "png" : "svg"), request, response);
     }
 
     /** Sends the start page at another path. A base element keeps its relative links working. */

@@ -53,7 +53,7 @@ public record FaultTolerance(Optional<DirectoryCopies> names, Optional<GroupStat
                 .or(() -> objection().map(FaultTolerance::explain))
                 .orElse(group.isPresent()
                         ? "Safe if any one machine fails: nothing is lost, and the others carry on by themselves."
-                        : "Safe if any one machine fails, provided that your PostgreSQL cluster fails over by itself.");
+                        : "Safe if any one machine fails, as long as your PostgreSQL fails over by itself.");
     }
 
     /** Returns the decision as the admin page shows it. */

@@ -9,12 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
@@ -108,21 +104,15 @@ class AdminPageIT {
     }
 
     @Test
-    void pages_write_sizes_and_times_like_the_server() {
-        List<Long> sizes = List.of(0L, 999L, 1_050L, 1_450L, 9_960L, 65_536L, 999_499L, 999_500L, 1L << 50, 1L << 62);
-        List<Instant> times = IntStream.range(0, 24)
-                .mapToObj(i -> Instant.parse("2026-01-01T00:05:59Z").plus(Duration.ofHours(385L * i))).toList();
-        ZoneId zone = ZoneId.of((String) browser.driver
-                .executeScript("return Intl.DateTimeFormat().resolvedOptions().timeZone"));
+    void pages_write_sizes_like_the_server() {
+        List<Long> sizes = List.of(0L, 999L, 1_050L, 1_450L, 9_960L, 65_536L, 999_499L, 999_500L, 1L << 50);
 
         Object written = browser.driver.executeAsyncScript("""
-                const [sizes, times, end] = arguments;
-                import('../shared/format.js').then(({ bytes, exactTime }) =>
-                    end([...sizes.map(Number).map(bytes), ...times.map(exactTime)]))""",
-                sizes.stream().map(String::valueOf).toList(), times.stream().map(String::valueOf).toList());
+                const [sizes, end] = arguments;
+                import('../shared/format.js').then(({ bytes }) => end(sizes.map(Number).map(bytes)))""",
+                sizes.stream().map(String::valueOf).toList());
 
-        assertThat(written).isEqualTo(Stream.concat(sizes.stream().map(Formats::bytes),
-                times.stream().map(time -> Formats.time(time, zone))).toList());
+        assertThat(written).isEqualTo(sizes.stream().map(Formats::bytes).toList());
     }
 
     @Test

@@ -187,7 +187,7 @@ class FilesPageIT {
         browser.show("servers");
         String pins = "SELECT count(*) FROM apidrive.pin WHERE pin::text LIKE '" + id + "%'";
         browser.await(() -> "the card, in: " + browser.text(),
-                () -> browser.text().contains("Chunks are kept for a directory that does not answer")
+                () -> browser.text().contains("Chunks are kept for another drive that does not answer")
                         && browser.text().contains(id.substring(0, 18))
                         && browser.text().contains(": " + node.database().number(pins) + " chunks"));
         browser.screenshot("admin-silent");

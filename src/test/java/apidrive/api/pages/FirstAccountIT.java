@@ -67,6 +67,7 @@ class FirstAccountIT {
 
             browser.open(node.uri("/admin/#settings/rules"));
             browser.clickOn("[name=access][value=write]");
+            browser.clickOn(".rules summary");
             browser.type("sos", Keys.SPACE);
             browser.type("retention", Keys.chord(Keys.CONTROL, "a"), "30");
             browser.type("quota", Keys.chord(Keys.CONTROL, "a"), "2.5", Keys.ENTER);

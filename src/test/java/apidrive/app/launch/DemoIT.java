@@ -85,7 +85,8 @@ class DemoIT {
                     .contains("To start it again, in another terminal: java -jar ");
             await().until(() -> processes().stream()
                     .noneMatch(process -> commandLine(process).contains(lostFolder.toString())));
-            awaitText(browser, lost.page().getAuthority() + " stopped answering; 127.0.0.", "At risk if a machine fails");
+            awaitText(browser, lost.page().getAuthority() + " stopped answering; 127.0.0.",
+                    "At risk if a machine fails");
             await().untilAsserted(() ->
                     assertThat(get(rows.get(0).page().resolve("/api/drive/files/public/samples/"))).contains("large"));
             assertThat(client("down", "cp", "drive:@public/" + file.getFileName(), folder.resolve("back").toString(),

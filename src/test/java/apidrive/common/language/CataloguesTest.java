@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import apidrive.common.wire.Format;
-import apidrive.testing.UnknownWords;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,8 +75,8 @@ class CataloguesTest {
 
     @Test
     void no_message_has_a_word_that_only_operators_know() {
-        assertThat(source.messages).filteredOn(message -> !UnknownWords.in(message.replaceAll("\\{\\w+", "")).isEmpty())
-                .isEmpty();
+        assertThat(source.messages).allSatisfy(message ->
+                assertThat(UnknownWords.in(message.replaceAll("\\{\\w+", ""))).as(message).isEmpty());
     }
 
     @Test

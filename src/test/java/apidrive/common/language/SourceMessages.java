@@ -53,8 +53,8 @@ final class SourceMessages {
 
     /** The first argument of each call must be a literal, or a sum of literals. */
     private void readCalls(Path file, String function, String literal) throws IOException {
-        Matcher call = Pattern.compile(function + "\\(\\s*(?:(" + literal + "(?:\\s*\\+\\s*" + literal + ")*)\\s*[,)])?")
-                .matcher(Files.readString(file));
+        String sum = literal + "(?:\\s*\\+\\s*" + literal + ")*";
+        Matcher call = Pattern.compile(function + "\\(\\s*(?:(" + sum + ")\\s*[,)])?").matcher(Files.readString(file));
         while (call.find()) {
             if (call.group(1) == null) {
                 withComputedMessage.add(file);

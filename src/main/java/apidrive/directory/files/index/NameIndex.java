@@ -43,9 +43,9 @@ public final class NameIndex {
             SELECT ?, * FROM unnest(?::bigint[], ?::bigint[], ?::text[], ?::text[], ?::text[], ?::uuid[], ?::bigint[],
                                     ?::bigint[], ?::text[])
                 ON CONFLICT (space, entry) DO UPDATE
-               SET (parent, name, words, type, modified_by, size, modified, other_name) = (excluded.parent, excluded.name,
-                   excluded.words, excluded.type, excluded.modified_by, excluded.size, excluded.modified,
-                   excluded.other_name)
+               SET (parent, name, words, type, modified_by, size, modified, other_name) = (excluded.parent,
+                   excluded.name, excluded.words, excluded.type, excluded.modified_by, excluded.size,
+                   excluded.modified, excluded.other_name)
              WHERE saved IS DISTINCT FROM excluded""";
     /** By address, because with stale statistics a list of entries could be compared with all rows of the space. */
     private static final String DELETE = """

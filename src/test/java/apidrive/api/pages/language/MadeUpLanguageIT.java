@@ -27,17 +27,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /**
- * Walks through the pages in the {@link MadeUpLanguage}, on a laptop and on a phone. No text may stay English or be cut
- * off. The names of people and files are in Cyrillic letters or digits, so they count as neither.
+ * Walks through the pages in the {@link MadeUpLanguage}, on a laptop and on a phone. No text may stay English or be
+ * cut off. The names of people and files are in Cyrillic letters or digits, so they count as neither.
  *
  * <p>A tour is a path and the English labels to press there, separated by {@code >}. In {@code Actions: План}, the
  * second part names the row. {@code Escape} is the key.
  */
 class MadeUpLanguageIT extends OwnNodePageFixture {
     private static final int[][] SCREENS = {{360, 640}, {1366, 768}};
-    /** Extensions of files, and names of other products. */
-    private static final List<String> LATIN_WORDS = List.of("txt", "csv", "zip", "docx", "TXT", "CSV", "ZIP", "DOCX",
-            "Chrome", "Linux", "Nextcloud", "WebDAV", "Word", "LibreOffice", "English", "Deutsch", "Fran", "ais");
+    /** Extensions of files, and the names of languages, of other products and of the test's devices. */
+    private static final List<String> LATIN_WORDS = List.of("txt", "csv", "zip", "docx", "jpg", "English", "Deutsch",
+            "Français", "Chrome", "Linux", "Word", "LibreOffice", "Java-http-client", "QR code");
     /** Counts the requests that are under way. The delay bridges the gap between one and the next. */
     private static final String COUNT_REQUESTS = """
             const send = window.fetch;
@@ -99,8 +99,8 @@ class MadeUpLanguageIT extends OwnNodePageFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "/drive/ > Your account > Language > Escape > Your account > Appearance > Escape > News > Escape > Menu",
-        "/drive/ > New > New folder > Escape > Upload > Escape > Activity > Escape > Rewind > Escape > Grid > List",
+        "/drive/ > Your account > Language > Escape > Your account > Appearance > Escape > News",
+        "/drive/ > New > New folder > Escape > Upload > Escape > Activity > Escape > Rewind > Escape > Show as grid",
         "/drive/ > Actions: План > Share > QR code > Escape > Escape > Share: Папка > With people",
         "/drive/ > Actions: План > Rename > Escape > Actions: План > Move > Escape > Actions: План > Details",
         "/drive/ > Actions: План > Edit > Close > Actions: Два > Delete > Undo",
@@ -139,7 +139,7 @@ class MadeUpLanguageIT extends OwnNodePageFixture {
 
         assertThat(faultsOf(link("11/План.txt"))).isEmpty();
         assertThat(faultsOf(link("11/Архив.zip"))).isEmpty();
-        assertThat(faultsOf(link("11/Папка/", "Rights", List.of("see", "read", "add", "delete")) + " > Delete: Один"))
+        assertThat(faultsOf(link("11/Папка/", "Rights", List.of("see", "read", "add", "delete")) + " > Один > Delete"))
                 .isEmpty();
         assertThat(faultsOf(link("11/Папка/", "Rights", List.of("add")))).isEmpty();
         assertThat(faultsOf(link("11/План.txt", "Password", "один два три четыре"))).isEmpty();

@@ -1,4 +1,4 @@
-package apidrive.testing;
+package apidrive.common.language;
 
 import java.util.List;
 import java.util.regex.MatchResult;
