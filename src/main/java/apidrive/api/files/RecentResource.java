@@ -1,11 +1,11 @@
 package apidrive.api.files;
 
 import apidrive.common.wire.Document;
-import apidrive.http.Fields;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.files.log.RecentFiles;
 import apidrive.directory.files.trash.RecentDeletions;
+import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DefaultValue;

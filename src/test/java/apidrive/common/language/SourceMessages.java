@@ -39,9 +39,6 @@ final class SourceMessages {
 
     private void read(Path file) throws IOException {
         String name = file.getFileName().toString();
-        if (TRANSLATORS.contains(name)) {
-            return;
-        }
         if (name.endsWith(".js")) {
             readCalls(file, "(?<![\\w.])(?:\\.\\.\\.)?(?:t|rich)", SCRIPT_LITERAL);
         } else if (name.endsWith(".java")) {
@@ -56,11 +53,11 @@ final class SourceMessages {
         String sum = literal + "(?:\\s*\\+\\s*" + literal + ")*";
         Matcher call = Pattern.compile(function + "\\(\\s*(?:(" + sum + ")\\s*[,)])?").matcher(Files.readString(file));
         while (call.find()) {
-            if (call.group(1) == null) {
-                withComputedMessage.add(file);
-            } else {
+            if (call.group(1) != null) {
                 messages.add(Pattern.compile(literal).matcher(call.group(1)).results()
                         .map(part -> part.group(1).translateEscapes()).collect(joining()));
+            } else if (!TRANSLATORS.contains(file.getFileName().toString())) {
+                withComputedMessage.add(file);
             }
         }
     }
