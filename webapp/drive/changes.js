@@ -249,13 +249,17 @@ export const deleteVersion = (file, version) =>
     t('{name} and its other versions stay. You cannot undo this.', { name: quoted(file) }), t('Delete version'),
     () => api.deleteVersion(file, version).then(() => announceChange()));
 
-export function deleteForever(rows) {
+/** Lists the items before it asks, because a group in the trash can grow while the question is open. */
+export async function deleteForever(rows) {
   const shared = [...new Set(rows.map(({ Space }) => Space))].filter((Space) => Space !== account.name);
   const warning = shared.length > 0
     && t('This deletes files of {owners}, which other people use too.', {
       owners: list(shared.map((Space) => quoted({ Space, Path: '' }))),
     });
-  confirmPurge(t('Delete {items} forever?', { items: describe(rows) }), warning, () => itemsOf(rows));
+  const items = await itemsOf(rows).catch(showFailure);
+  if (items) {
+    confirmPurge(t('Delete {items} forever?', { items: describe(items) }), warning, items);
+  }
 }
 
 /** Empties the trash of one space, and never that of another. */
@@ -274,13 +278,13 @@ export async function emptyTrash(Space) {
           + 'also what other people have deleted there.',
         values,
       );
-    confirmPurge(t('Empty the trash of {owner}?', values), text, async () => entries);
+    confirmPurge(t('Empty the trash of {owner}?', values), text, entries);
   }
 }
 
-const confirmPurge = (title, text, loadItems) =>
+const confirmPurge = (title, text, items) =>
   confirmChange(title, [text, t('You cannot undo this.')].filter(Boolean).join(' '), t('Delete forever'),
-    () => loadItems().then((items) => changeEach(items, api.deleteForever, OUTCOMES.purged), showFailure));
+    () => changeEach(items, api.deleteForever, OUTCOMES.purged));
 
 function showFailure(failure) {
   toast(sentence(failure.message), { stays: true });

@@ -80,7 +80,7 @@ function peoplePanel(target, create) {
     rightsField(t('They can'), target),
     noteFields(t('Add a note')),
   ], [submit(t('Share'))], async (values) => {
-    await create(values, { Kind: 'account', With: picker.value() });
+    await create(values, { Kind: 'account', With: (await picker.chosen()).Name });
     picker.clear();
   });
 }

@@ -121,19 +121,33 @@ class MemberList {
   async #setRole({ Name, DisplayName }, Role) {
     const save = () => send('PUT', membersUrl(this.#group, Name), { Role });
     const links = Role === 'viewer' ? await this.#linksAtStake(Name) : [];
-    if (links.length > 0) {
-      await confirmHandOver({
-        title: t('Make {name} a viewer?', { name: DisplayName }),
-        label: t('Change role'),
-        text: t('Viewers cannot share, so their links stop.'),
-        links,
-        to: this.#heir(),
-      }, save);
+    const question = this.#questionBefore(Name, DisplayName, Role, links);
+    if (question) {
+      await confirmHandOver({ ...question, label: t('Change role'), links, to: this.#heir() }, save);
     } else {
       await save();
       this.#saved.textContent = t('Saved.');
     }
     await this.#reload();
+  }
+
+  /** Returns what to ask before a change of role that choosing the old role again may not undo; else null. */
+  #questionBefore(shortName, name, role, links) {
+    if (role === 'manager') {
+      return {
+        title: t('Make {name} a manager?', { name }),
+        text: t('Managers add and remove members, and can delete files forever.'),
+      };
+    }
+    if (shortName === this.#session.Account && !this.#session.IsAdministrator) {
+      return {
+        title: t('Stop being a manager?'),
+        text: t('Only another manager or an administrator can give you the role back.'),
+      };
+    }
+    return links.length > 0
+      ? { title: t('Make {name} a viewer?', { name }), text: t('Viewers cannot share, so their links stop.') }
+      : null;
   }
 
   async #remove({ Name, DisplayName }) {

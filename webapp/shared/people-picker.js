@@ -56,7 +56,7 @@ export function peoplePicker(label, attributes, { among, accepts = () => true, o
     'aria-controls': id,
     'aria-expanded': 'false',
     'aria-autocomplete': 'list',
-    input: suggestSoon,
+    input: onInput,
     click: suggestSoon,
     blur: close,
     keydown: onKey,
@@ -64,9 +64,7 @@ export function peoplePicker(label, attributes, { among, accepts = () => true, o
   const input = labelled.control;
   let timer;
   let active = -1;
-  let lastPicked = null;
-
-  const picked = () => (lastPicked?.DisplayName === input.value ? lastPicked : null);
+  let picked = null; // until the text is changed
 
   async function search(text) {
     const found = among?.filter((one) => matches(one, text))
@@ -74,10 +72,15 @@ export function peoplePicker(label, attributes, { among, accepts = () => true, o
     return found.filter(accepts);
   }
 
+  function onInput() {
+    picked = picked?.DisplayName === input.value ? picked : null;
+    suggestSoon();
+  }
+
   function suggestSoon() {
     clearTimeout(timer);
     const own = setTimeout(async () => {
-      const found = await search(picked() ? '' : input.value).catch(() => []); // the name can still be typed
+      const found = await search(picked ? '' : input.value).catch(() => []); // the name can still be typed
       if (timer === own) {
         show(found.slice(0, MOST_SHOWN));
         status.textContent = t('{count, plural, one {# suggestion} other {# suggestions}}', {
@@ -96,9 +99,9 @@ export function peoplePicker(label, attributes, { among, accepts = () => true, o
   }
 
   function pick(person) {
-    lastPicked = person;
     input.value = person.DisplayName;
-    input.dispatchEvent(new Event('input', { bubbles: true }));
+    picked = person;
+    input.dispatchEvent(new Event('input', { bubbles: true })); // for the form
     close();
     onPick?.(person);
   }
@@ -140,13 +143,14 @@ export function peoplePicker(label, attributes, { among, accepts = () => true, o
     }
   }
 
-  const value = () => picked()?.Name ?? input.value.trim();
+  const value = () => picked?.Name ?? input.value.trim();
   return {
     element: el('div', { class: 'people-picker' }, labelled, list, status),
     input,
     value,
-    chosen: async () => picked() ?? named(await search(value()), value()),
+    chosen: async () => picked ?? named(await search(value()), value()),
     clear() {
+      picked = null;
       input.value = '';
     },
   };
@@ -161,12 +165,11 @@ const plain = (text) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase
 const matches = ({ Name, DisplayName }, text) =>
   plain(text).split(/\s+/).every((word) => plain(`${Name} ${DisplayName}`).includes(word));
 
-/** The person with this short name, or else the only one with this display name. */
+/** The person with this short name or display name. Fails unless there is exactly one. */
 function named(people, text) {
-  const shownAs = people.filter(({ DisplayName }) => plain(DisplayName) === plain(text));
-  const person = people.find(({ Name }) => Name === text.toLowerCase()) ?? (shownAs.length === 1 && shownAs[0]);
-  if (!person) {
+  const fitting = people.filter(({ Name, DisplayName }) => [plain(Name), plain(DisplayName)].includes(plain(text)));
+  if (fitting.length !== 1) {
     throw new Error(t('Choose a name from the list.'));
   }
-  return person;
+  return fitting[0];
 }

@@ -23,7 +23,7 @@ function isClipped(box, element) {
     const { overflowX, overflowY, position } = getComputedStyle(outer);
     const edge = outer.getBoundingClientRect();
     const isWider = box.right > edge.right + SLACK || box.left < edge.left - SLACK;
-    if (edge.width <= 1 || (overflowX === 'auto' && !outer.closest('dialog'))) {
+    if (edge.width <= 1 || (overflowX === 'auto' && !outer.matches('dialog, dialog > *'))) {
       return false; // a text for screen readers, or a row that scrolls
     }
     if (isWider && (overflowX !== 'visible' || outer.matches('button, .button'))) {

@@ -64,7 +64,9 @@ function link({ Kind, Name }, person, { notify, reload }) {
         + 'person. So make sure that both are the same person: an equal name or address is no proof. The account '
         + `signs in with ${Name} from now on: its password ends${Kind === 'oidc' ? ', unless it is your own' : ''}.`),
     ], [button('Cancel', dialog.close), submit('Link')], async () => {
-      await api.post(`providers/${Kind}/link`, { Subject: person.Subject, Account: account.value() || null });
+      const isTypedOrPicked = !['', person.Namesake].includes(account.value());
+      const Account = isTypedOrPicked ? (await account.chosen()).Name : account.value() || null;
+      await api.post(`providers/${Kind}/link`, { Subject: person.Subject, Account });
       dialog.close();
       await reload();
       notify(`${titleOf(person)} can sign in now.`);

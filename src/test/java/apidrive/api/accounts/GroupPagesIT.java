@@ -49,6 +49,7 @@ class GroupPagesIT extends OwnNodePageFixture {
         viewerOnlyReads();
         editorDeletesNothingForGood();
         managerRunsTheMembers();
+        noSlipChangesTheMembers();
         administratorLetsTomLeave();
     }
 
@@ -84,6 +85,20 @@ class GroupPagesIT extends OwnNodePageFixture {
         browser.await("the new role", () -> tom.read("/api/drive/groups/marketing/members").contains("viewer"));
         browser.assertFitsAndIsAccessible("group-members");
         assertThat(browser.driver.getCurrentUrl()).endsWith("/drive/#files/marketing/");
+    }
+
+    private static void noSlipChangesTheMembers() {
+        admin.ok("POST", "/api/admin/accounts", "Name", "anna", "DisplayName", "Anna Weber");
+        admin.ok("POST", "/api/admin/accounts", "Name", "aschmidt", "DisplayName", "Anna");
+        String members = tom.read("/api/drive/groups/marketing/members");
+
+        browser.type("person", "Anna", Keys.ENTER);
+        browser.awaitText("Choose a name from the list");
+        browser.find("[aria-label='Role: mara']").sendKeys(Keys.ARROW_UP);
+        browser.awaitText("Stop being a manager?");
+        browser.click("Cancel");
+
+        assertThat(tom.read("/api/drive/groups/marketing/members")).isEqualTo(members);
     }
 
     private static void administratorLetsTomLeave() {

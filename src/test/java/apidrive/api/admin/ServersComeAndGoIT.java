@@ -42,7 +42,7 @@ class ServersComeAndGoIT extends NetworkPageFixture {
         makeDue();
         browser.show("diagnostics/repair");
         browser.awaitText("Heal queue");
-        browser.clickOn("label.check input");
+        browser.clickOn("label.option input");
         browser.await(() -> "its queued copies, found: " + browser.text(),
                 () -> browser.text().contains("server " + name + " does not answer"));
         browser.show("diagnostics/repair");

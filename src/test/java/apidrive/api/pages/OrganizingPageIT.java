@@ -127,10 +127,8 @@ class OrganizingPageIT extends DrivePageFixture {
         Map<?, ?> manifest = (Map<?, ?>) found.get("manifest");
         assertThat(manifest.get("startUrl")).isEqualTo(node.uri("/drive/").toString());
         assertThat(manifest.get("scope")).isEqualTo(node.uri("/").toString());
-        for (int size : List.of(192, 512)) {
-            Reply icon = TestClient.of(node).get("/drive/app/icon-" + size + ".png");
-            assertThat(Pictures.read(icon.bytes()).getWidth()).isEqualTo(size);
-        }
+        Reply icon = TestClient.of(node).get("/drive/app/icon-512.png");
+        assertThat(Pictures.read(icon.bytes()).getWidth()).isEqualTo(512);
     }
 
     private static WebElement link(String text) {

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 public final class UnknownWords {
     private static final Pattern WORDS = Pattern.compile("(?i)\\b(SOS|dtfc|Hifadhi|Cloudstrype|slots?|chunks?|nodes?"
             + "|(?<!active )director(y|ies)|primary|drain(ing|ed)?|closed network|writer token|master key|reviews?"
-            + "|(?<!or a |by |and )spaces?(?! selects| or))\\b");  // the character and the key are allowed
+            + "|(?<!disk |and )spaces?(?! selects| or))\\b");  // also a key, a character, and room on a disk
 
     private UnknownWords() {
     }

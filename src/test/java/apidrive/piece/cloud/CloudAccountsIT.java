@@ -377,7 +377,7 @@ class CloudAccountsIT {
             browser.driver.navigate().refresh();
             browser.await("the form", () -> text(browser).contains("Dropbox"));
             consent(browser, () -> browser.click(By.linkText("Dropbox")));
-            browser.await("the sign-in", () -> text(browser).contains(name));
+            browser.await("the sign-in", () -> browser.find("#me").isDisplayed());
             assertThat(browser.driver.getCurrentUrl()).isEqualTo(url + "/account/#storage");
         }
     }

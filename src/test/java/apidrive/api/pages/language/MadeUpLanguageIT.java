@@ -100,7 +100,8 @@ class MadeUpLanguageIT extends OwnNodePageFixture {
     @ParameterizedTest
     @ValueSource(strings = {
         "/drive/ > Your account > Language > Escape > Your account > Appearance > Escape > News",
-        "/drive/ > New > New folder > Escape > Upload > Escape > Activity > Escape > Rewind > Escape > Show as grid",
+        "/drive/ > New > New folder > Escape > Upload > Escape > Activity > Escape > Rewind",
+        "/drive/ > Show as grid > Show as list",
         "/drive/ > Actions: План > Share > QR code > Escape > Escape > Share: Папка > With people",
         "/drive/ > Actions: План > Rename > Escape > Actions: План > Move > Escape > Actions: План > Details",
         "/drive/ > Actions: План > Edit > Close > Actions: Два > Delete > Undo",

@@ -20,7 +20,7 @@ import org.openqa.selenium.Keys;
 class AlertPagesIT {
     private static final String NEWS = "/api/drive/account/news";
     private static final String NOTIFICATIONS = "/api/drive/account/notifications";
-    private static final String TITLE = "The key “Photo script” of mara has overwritten or deleted more than 50 files";
+    private static final String TITLE = "mara · The key “Photo script” has overwritten or deleted more than 50 files";
 
     @Test
     void an_alert_leads_to_the_undo_is_dismissed_and_turned_off(@TempDir Path folder) {
