@@ -64,13 +64,20 @@ public final class Trash {
     private static final String OF_GROUP = ITEMS + """
             AND group_id = ? AND starts_with(path, ?) AND (octet_length(path), -entry) > (?, ?)
             ORDER BY octet_length(path), -entry LIMIT ?""";
-    private static final String GROUPS = """
+    /** Finds the latest item of each group first. OFFSET 0 makes PostgreSQL stop checking when the page is full. */
+    private static final String GROUPS = "WITH visible AS NOT MATERIALIZED (SELECT trash.*, version " + VISIBLE + ")" + """
             SELECT min(entry), min(path COLLATE "C"), max(deleted_at), max(ends_at), bool_and(version IS NOT NULL),
                    bool_or(is_partial), bool_or(is_moved), group_id, directory.present_name(NULL,
                        regexp_replace(min(deleted_by), ' [^ ]*( move)?$', ''), max(deleted_at)),
-                   count(*), max(path COLLATE "C")
-            """ + VISIBLE + """
-            GROUP BY group_id HAVING max(deleted_at) < ? ORDER BY 3 DESC LIMIT ?""";
+                   count(*), max(path COLLATE "C") FROM visible
+             WHERE group_id = ANY (ARRAY(
+                   SELECT group_id FROM (SELECT * FROM directory.trash WHERE space = ? AND deleted_at < ?
+                                          ORDER BY deleted_at DESC OFFSET 0) AS latest
+                    WHERE NOT EXISTS (SELECT FROM visible WHERE group_id = latest.group_id
+                                         AND (deleted_at, entry) > (latest.deleted_at, latest.entry) OFFSET 0)
+                      AND EXISTS (SELECT FROM visible WHERE entry = latest.entry OFFSET 0)
+                    ORDER BY deleted_at DESC LIMIT ?))
+             GROUP BY group_id ORDER BY 3 DESC""";
     private static final String REMOVE = """
             DELETE FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > (SELECT directory.guarded(?))
             RETURNING ends_at""";
@@ -183,8 +190,8 @@ public final class Trash {
         return !top.inherited().has(Right.READ) ? Page.empty() : page.read(connection, GROUPS,
                 row -> new Deletion(item(space, row, caller), row.getInt(10), row.getString(11)), top.space(),
                 directory.now(), top.inherited().has(Right.DELETE),
-                VisibleHistory.start(connection, top, caller, Right.DELETE), caller.subjects(connection), time,
-                page.wanted());
+                VisibleHistory.start(connection, top, caller, Right.DELETE), caller.subjects(connection), top.space(),
+                time, page.wanted());
     }
 
     /**
