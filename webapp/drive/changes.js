@@ -1,6 +1,5 @@
 // Changes files and folders, and says what happened. Changes that can be undone are made without confirmation.
 
-import { openShareDialog } from './share-dialog.js';
 import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { list, sentence } from '../shared/format.js';
@@ -104,6 +103,7 @@ export async function createFolder(parent) {
 }
 
 export async function share({ Space, Path }) {
+  const { openShareDialog } = await import('./share-dialog.js');
   await openShareDialog({ Space, Path });
   announceChange();
 }

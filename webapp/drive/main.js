@@ -223,8 +223,13 @@ function start(session) {
   });
   const undo = takeUndoRequest('');
   showSearchText();
-  load().then(resumeRewind).then(() => undo && undoHere(undo));
+  load().then(loadDialogs).then(resumeRewind).then(() => undo && undoHere(undo));
   follow(refresh);
+}
+
+/** The list does not wait for these. A browser never retries a failed import, so they do not wait for a click. */
+function loadDialogs() {
+  Promise.allSettled([import('./share-dialog.js'), import('../shared/preview.js'), import('./editor/editor.js')]);
 }
 
 /** The card takes the place of the page's frame, so the page is loaded anew once the server answers. */

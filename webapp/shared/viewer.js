@@ -5,7 +5,6 @@ import { lockText } from './file-lock.js';
 import { bytes } from './format.js';
 import { icon } from './icons.js';
 import { t } from './language.js';
-import { preview } from './preview.js';
 import { withQuery } from './preview/source.js';
 
 /** @typedef {{label: string, icon: import('./icons.js').IconName, run: () => unknown}} Action */
@@ -54,6 +53,7 @@ export function openViewer(files, index, { onMove, actionsFor = () => [] } = {})
     actions.replaceChildren(...actionsFor(file).map((action) => tool(action.icon, action.label, action.run)));
     stage.replaceWith(own);
     stage = own;
+    const { preview } = await import('./preview.js');
     own.replaceChildren(await preview(file));
   };
   const move = (step) => {

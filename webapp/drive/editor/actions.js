@@ -7,7 +7,6 @@ import { may } from '../account.js';
 import { childOf } from '../api.js';
 import { announceChange } from '../changes.js';
 import { askName } from '../name-dialog.js';
-import { Editor } from './editor.js';
 import { createEmpty } from './text-file.js';
 
 let editor = null;
@@ -18,6 +17,7 @@ export const mayEdit = (item) =>
 
 /** Opens the editor, or says why the file cannot be edited. Resolves when that dialog is closed. */
 export async function edit(item) {
+  const { Editor } = await import('./editor.js');
   editor = new Editor(item);
   await editor.closed;
   editor = null;
