@@ -77,7 +77,7 @@ export async function edit(account, tools) {
     && el('fieldset', {}, el('legend', {}, 'After a break-in'),
       el('div', { class: 'row' },
         !disabled && (account.LockedAt ? button('Unlock…', instead(unlock)) : button('Lock…', instead(lock))),
-        button('Review', instead(review)), button('Undo changes', instead(undoChanges)))),
+        button('Security check', instead(review)), button('Undo changes', instead(undoChanges)))),
   ], [
     !disabled && (isPerson
       ? button('Leaves…', instead(leave), 'quiet danger first', titleOf(account))

@@ -111,7 +111,7 @@ function effects({ DisplayName, IsAdministrator, Provider }, { Credentials, Stor
     'What they have shared with colleagues in groups stays.',
     IsAdministrator && 'The admin tokens that they created end.',
     Stores > 0 && `They added ${plural(Stores, 'store', 'stores')}, such as a computer or a cloud account. Remove `
-      + 'those that leave with them, in their review, and keep them reachable until the files have moved.',
+      + 'those that leave with them, in their security check, and keep them reachable until the files have moved.',
   ].filter(Boolean);
 }
 

@@ -23,7 +23,7 @@ export function lock(account, tools) {
 }
 
 export const review = ({ Name, DisplayName, LockedAt }, tools) =>
-  openReview(`Review ${DisplayName}`, { account: Name }, tools, LockedAt);
+  openReview(`Security check of ${DisplayName}`, { account: Name }, tools, LockedAt);
 
 export const undoChanges = ({ Name }) => openUndo({ actor: Name });
 

@@ -27,7 +27,8 @@ export const tokens = {
         offerUndo(row.Id, row.Name);
       }
     };
-    const review = ({ Id, Name }) => attempt(() => openReview(`Review ${Name}`, { credential: Id }, { reload }));
+    const review = ({ Id, Name }) =>
+      attempt(() => openReview(`Security check of ${Name}`, { credential: Id }, { reload }));
     const action = (label, row, act) =>
       el('button', {
         class: 'button small',
@@ -51,7 +52,7 @@ export const tokens = {
         cell: (row) => [
           row.UsedAt && undoIcon(row.Id, row.Name),
           ' ',
-          action('Review', row, review),
+          action('Check', row, review),
           ' ',
           action('Revoke', row, revoke),
         ],

@@ -51,7 +51,7 @@ record NamesCheck(DirectoryCopies copies, Optional<GroupStatus> group, Directory
     private Optional<Check> settings() {
         List<String> unsafe = copies.unsafeSettings();
         return unsafe.isEmpty() ? Optional.empty() : warning("A power cut can lose folders and accounts",
-                "Turn on " + String.join(" and ", unsafe) + " in the database of the directory.");
+                "Turn on " + String.join(" and ", unsafe) + " in the PostgreSQL that has them.");
     }
 
     private static Optional<Check> warning(String reason, String advice) {

@@ -72,7 +72,7 @@ class NamesPagesIT extends OwnNodePageFixture {
         browser.assertFitsAndIsAccessible("names-activity");
         browser.open(node.uri("/admin/#people"));
         browser.click("Edit zzthomas");
-        browser.click("Review");
+        browser.click("Security check");
         browser.awaitText("Link to Projekte Köln/offer.docx");
         assertThat(browser.find("dialog[open]").getText()).contains("by Tom Bäcker").doesNotContain("zz");
     }

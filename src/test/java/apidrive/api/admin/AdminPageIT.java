@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
+import apidrive.common.language.UnknownWords;
 import apidrive.common.text.Formats;
 import apidrive.common.wire.Chunk;
 import apidrive.parser.Sandbox;
@@ -148,6 +149,17 @@ class AdminPageIT {
     private static List<String> links(String selector) {
         return browser.driver.findElements(By.cssSelector(selector)).stream()
                 .map(link -> link.getDomAttribute("href").substring(1)).toList();
+    }
+
+    @Test
+    void only_the_views_about_servers_use_the_words_of_the_inner_workings() {
+        List<String> lines = sections().stream()
+                .filter(view -> !view.matches("servers|settings/server|diagnostics/.*")).flatMap(view -> {
+                    browser.show(view);
+                    return browser.text().lines();
+                }).toList();
+
+        assertThat(lines).filteredOn(line -> !UnknownWords.in(line).isEmpty()).isEmpty();
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** The words of the drive's inner workings, which the ordinary pages avoid. */
 public final class UnknownWords {
-    private static final Pattern WORDS = Pattern.compile("(?i)\\b(SOS|dtfc|Hifadhi|Cloudstrype|slots?|chunks?|nodes?"
+    private static final Pattern WORDS = Pattern.compile("(?i)\\b(SOS|dtfc|Hifadhi|Cloudstrype|slots?|chunks?|(?<!-)nodes?"
             + "|(?<!active )director(y|ies)|primary|drain(ing|ed)?|closed network|writer token|master key|reviews?"
             + "|(?<!disk |and )spaces?(?! selects| or))\\b");  // also a key, a character, and room on a disk
 
