@@ -7,7 +7,7 @@ declare module '*/lib/site.js' {
     Language: string;
     Languages: string[];
     Translations: Record<string, string>;
-    Brand: { Name: string; IsCustom: boolean; LegalNotice: string | null; PrivacyPolicy: string | null };
+    Brand: { Name: string; LegalNotice: string | null; PrivacyPolicy: string | null };
   };
   export default site;
 }

@@ -6,9 +6,6 @@ import { t } from './language.js';
 /** The name of the drive, as people see it. */
 export const driveName = site.Brand.Name;
 
-/** Whether the drive has a name of its own. */
-export const isBranded = site.Brand.IsCustom;
-
 /** The links to the legal notice and the privacy policy that are set, as pairs of a label and an http(s) URL. */
 export const legalLinks = () =>
   [

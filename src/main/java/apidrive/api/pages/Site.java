@@ -47,7 +47,6 @@ record Site(Language language, Brand brand) {
                 .with("Languages", Language.all().stream().map(Language::code).toList())
                 .with("Translations", Document.of(language.translations()))
                 .with("Brand", new Document().with("Name", brand.name())
-                        .with("IsCustom", brand.ownName().isPresent())
                         .with("LegalNotice", brand.legalNotice().orElse(null))
                         .with("PrivacyPolicy", brand.privacyPolicy().orElse(null)));
         return ("export default " + Format.toJson(site) + ";\n").getBytes(UTF_8);
