@@ -34,7 +34,8 @@ record AdminPictures(Page page, Stage stage) {
                 .see("It works once").dialog());
         pictures.put("administer-leaving", () -> edit("tom").click("Leaves…")
                 .fill("successor", "Priya Nair").dialog());
-        pictures.put("administer-break-in", () -> edit("tom").click("Review").see("Hotel Seeblick").dialog());
+        pictures.put("administer-break-in", () -> edit("tom").click("Security check").see("Hotel Seeblick")
+                .dialog());
         pictures.put("administer-reads", () -> {
             String files = "drive/files/marketing/Campaigns/";
             TestClient.of(stage.demo()).bearer(stage.as("tom").ok("POST", "drive/account/credentials", "Kind", "token",

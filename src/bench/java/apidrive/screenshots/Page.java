@@ -47,7 +47,7 @@ final class Page implements AutoCloseable {
         ChromeOptions options = new ChromeOptions().setBinary("/usr/lib/chromium/chromium-headless-shell")
                 .addArguments("--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--no-proxy-server",
                         "--hide-scrollbars", "--force-prefers-reduced-motion", "--disable-lcd-text",
-                        "--font-render-hinting=none", "--ignore-certificate-errors",
+                        "--font-render-hinting=none", "--ignore-certificate-errors", "--accept-lang=en-GB",
                         "--host-resolver-rules=" + resolverRules);
         driver = new ChromeDriver(new ChromeDriverService.Builder()
                 .usingDriverExecutable(new File("/usr/bin/chromedriver")).build(), options);

@@ -30,7 +30,7 @@ record UsePictures(Page page, Stage stage) {
         pictures.put("use-share", () -> files().click("Share: Projects").see("Jonas Weber").click("With people")
                 .fill("name", "priya").click("See, download, add, change").dialog());
         pictures.put("use-versions", () -> files().click("Actions: Spring launch.md").click("Details and versions")
-                .see("Restore").size(1220, 700).window());
+                .see("current").size(1220, 700).window());
         pictures.put("use-trash", () -> page.open("mara", "/drive/#trash").size(1100, 480)
                 .see("Old price list.pdf", "First draft.txt").window());
         pictures.put("use-activity", () -> page.open("mara", "/drive/#files/marketing/").click("Activity")
