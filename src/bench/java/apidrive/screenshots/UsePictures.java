@@ -60,8 +60,13 @@ record UsePictures(Page page, Stage stage) {
                 .click("Create access key").see("not shown again").dialog());
         pictures.put("use-webhooks", () -> account("webhooks").click("New webhook")
                 .fill("url", "https://shop.example.org/hooks/drive", "folder", "Photos", "suffix", ".png").dialog());
-        pictures.put("use-encryption", () -> page.open("priya", "/drive/").click("Encrypt my files")
-                .fill("first", "four words at the least", "second", "four words at the least").dialog());
+        pictures.put("use-encryption", () -> {
+            stage.as("mara").ok("POST", "admin/accounts", "Name", "payroll", "DisplayName", "Payroll",
+                    "IsGroup", true);
+            stage.as("mara").ok("PUT", "admin/accounts/payroll/members/priya?role=manager");
+            return page.open("priya", "/drive/#files/payroll/").click("Encrypt this group")
+                    .fill("first", "four words at the least", "second", "four words at the least").dialog();
+        });
     }
 
     void addPrograms(Map<String, Callable<byte[]>> pictures) {
