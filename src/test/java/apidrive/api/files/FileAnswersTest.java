@@ -49,6 +49,7 @@ class FileAnswersTest {
                 call("GET", "a/new?versions", null), call("GET", "a/b?info", null), call("PUT", "a/b?check", null),
                 call("GET", "a/?zip", null), call("GET", "a/b?thumbnail=96", null), web.get("/api/drive/search?q=a"),
                 call("GET", "a/?activity", null), web.get("/api/drive/recent"),
+                web.get("/api/drive/recent/deletions"),
                 web.get("/api/drive/actors"), web.get("/api/drive/actors/ada"),
                 web.get("/api/drive/favourites"), web.get("/api/drive/favourites/ids"),
                 web.put("/api/drive/favourites/1", ""), web.delete("/api/drive/favourites/1"),

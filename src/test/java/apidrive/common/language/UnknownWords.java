@@ -6,8 +6,9 @@ import java.util.regex.Pattern;
 
 /** The words of the drive's inner workings, which the ordinary pages avoid. */
 public final class UnknownWords {
-    private static final Pattern WORDS = Pattern.compile("(?i)\\b(SOS|dtfc|Hifadhi|Cloudstrype|slots?|chunks?|(?<!-)nodes?"
-            + "|(?<!active )director(y|ies)|primary|drain(ing|ed)?|closed network|writer token|master key|reviews?"
+    private static final Pattern WORDS = Pattern.compile("(?i)\\b(SOS|dtfc|Hifadhi|Cloudstrype|slots?|chunks?|reviews?"
+            + "|(?<!active )director(y|ies)|primary|drain(ing|ed)?|closed network|writer token|master key"
+            + "|(?<!-)nodes?"  // not in the path of a test node
             + "|(?<!disk |and )spaces?(?! selects| or))\\b");  // also a key, a character, and room on a disk
 
     private UnknownWords() {

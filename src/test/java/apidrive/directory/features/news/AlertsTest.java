@@ -93,7 +93,7 @@ class AlertsTest {
         assertThat(alerts(editor)).isEmpty();
         assertThat(admin.get(OVERVIEW).all("Actor")).containsOnlyOnce(laptopId);
         for (String reader : List.of(name, name + "-manager")) {
-            assertThat(mails(reader)).singleElement().asString().contains("The key “Laptop” of “" + name + "”",
+            assertThat(mails(reader)).singleElement().asString().contains("The key “Laptop”", "is “" + name + "”",
                     "/drive/#undo=" + laptopId + "&since=" + alert.text("Since").orElseThrow() + "&disconnect=1");
         }
     }
