@@ -152,9 +152,10 @@ class AdminPageIT {
     }
 
     @Test
-    void only_the_views_about_servers_use_the_words_of_the_inner_workings() {
+    void only_the_technical_views_use_the_words_of_the_inner_workings() {
         List<String> lines = sections().stream()
-                .filter(view -> !view.matches("servers|settings/server|diagnostics/.*")).flatMap(view -> {
+                .filter(view -> !view.matches("servers|settings/server|activity/administration|diagnostics/.*"))
+                .flatMap(view -> {
                     browser.show(view);
                     return browser.text().lines();
                 }).toList();

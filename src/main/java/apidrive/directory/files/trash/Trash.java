@@ -65,7 +65,8 @@ public final class Trash {
             AND group_id = ? AND starts_with(path, ?) AND (octet_length(path), -entry) > (?, ?)
             ORDER BY octet_length(path), -entry LIMIT ?""";
     /** Finds the latest item of each group first. OFFSET 0 makes PostgreSQL stop checking when the page is full. */
-    private static final String GROUPS = "WITH visible AS NOT MATERIALIZED (SELECT trash.*, version " + VISIBLE + ")" + """
+    private static final String GROUPS = """
+            WITH visible AS NOT MATERIALIZED (SELECT trash.*, version %s)
             SELECT min(entry), min(path COLLATE "C"), max(deleted_at), max(ends_at), bool_and(version IS NOT NULL),
                    bool_or(is_partial), bool_or(is_moved), group_id, directory.present_name(NULL,
                        regexp_replace(min(deleted_by), ' [^ ]*( move)?$', ''), max(deleted_at)),
@@ -77,7 +78,7 @@ public final class Trash {
                                          AND (deleted_at, entry) > (latest.deleted_at, latest.entry) OFFSET 0)
                       AND EXISTS (SELECT FROM visible WHERE entry = latest.entry OFFSET 0)
                     ORDER BY deleted_at DESC LIMIT ?))
-             GROUP BY group_id ORDER BY 3 DESC""";
+             GROUP BY group_id ORDER BY 3 DESC""".formatted(VISIBLE);
     private static final String REMOVE = """
             DELETE FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > (SELECT directory.guarded(?))
             RETURNING ends_at""";
