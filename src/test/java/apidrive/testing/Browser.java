@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 
 import org.openqa.selenium.By;
+import org.openqa.selenium.ElementClickInterceptedException;
 import org.openqa.selenium.ElementNotInteractableException;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriverException;
@@ -192,7 +193,10 @@ public class Browser implements AutoCloseable {
         try {
             control.click();
             return true;
-        } catch (ElementNotInteractableException hiddenOrCovered) {
+        } catch (ElementClickInterceptedException covered) {  // perhaps by the buttons of a long dialog
+            Chromium.shared().executeScript("arguments[0].scrollIntoView({block: 'nearest'})", control);
+            return false;
+        } catch (ElementNotInteractableException hidden) {
             return false;
         }
     }

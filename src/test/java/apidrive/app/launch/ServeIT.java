@@ -130,7 +130,9 @@ class ServeIT {
 
     @Test
     void the_war_fits_the_documented_upload_limit() throws Exception {
-        assertThat(Files.size(Path.of(System.getProperty("apidrive-test.war")))).isLessThan(80 << 20);
+        long size = Files.size(Path.of(System.getProperty("apidrive-test.war")));
+
+        assertThat(size).isLessThan(100 << 20);  // half of the limit in deploy.md, which later releases must fit too
     }
 
     @Test
