@@ -61,7 +61,6 @@ import apidrive.directory.files.rewind.Actors;
 import apidrive.directory.files.space.EncryptedSpaces;
 import apidrive.directory.files.space.Spaces;
 import apidrive.directory.files.trash.RecentDeletions;
-import apidrive.directory.files.trash.Trash;
 import apidrive.directory.people.account.AccountKeys;
 import apidrive.directory.people.account.AccountLock;
 import apidrive.directory.people.account.Accounts;
@@ -247,8 +246,7 @@ final class AccessModule implements AutoCloseable {
                 new AlertResource(new Alerts(database)),
                 new SearchResource(authenticator, search, new Recipients(database)),
                 new ActorResource(authenticator, new Actors(database, clock)),
-                new RecentResource(authenticator, new RecentFiles(database),
-                        new RecentDeletions(new Trash(directory, database), database)),
+                new RecentResource(authenticator, new RecentFiles(database), new RecentDeletions(directory, database)),
                 new AcceptedBucketResource(authenticator, new AcceptedBuckets(database)),
                 new FavouritesResource(authenticator, new Favourites(database)),
                 new MountsResource(authenticator, database),

@@ -1,5 +1,7 @@
 package apidrive.directory.files.trash;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.stream.Stream;
@@ -9,8 +11,13 @@ import apidrive.common.sql.Page;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
 import apidrive.common.sql.Sql;
+import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
-import apidrive.directory.files.trash.Trash.Deletion;
+import apidrive.directory.base.right.Right;
+import apidrive.directory.files.change.Directory;
+import apidrive.directory.files.lookup.PathLookup;
+import apidrive.directory.files.lookup.PathLookup.Found;
+import apidrive.directory.files.lookup.VisibleHistory;
 
 /** Lists what a caller can restore from the trashes of its own space, its groups and its shares. Thread-safe. */
 public final class RecentDeletions {
@@ -20,12 +27,31 @@ public final class RecentDeletions {
              WHERE ('account ' || account = ANY (?) OR name = 'public'
                     OR space IN (SELECT space FROM directory.share WHERE subject = ANY (?)))
                AND EXISTS (SELECT FROM directory.trash WHERE trash.space = space.space)""";
+    /** Finds the latest item of each group first. OFFSET 0 makes PostgreSQL stop checking when the page is full. */
+    private static final String GROUPS = """
+            WITH visible AS NOT MATERIALIZED (SELECT trash.*, version %s)
+            SELECT min(entry), min(path COLLATE "C"), max(deleted_at), max(ends_at), bool_and(version IS NOT NULL),
+                   bool_or(is_partial), bool_or(is_moved), group_id, directory.present_name(NULL,
+                       regexp_replace(min(deleted_by), ' [^ ]*( move)?$', ''), max(deleted_at)),
+                   count(*), max(path COLLATE "C") FROM visible
+             WHERE group_id = ANY (ARRAY(
+                   SELECT group_id FROM (SELECT * FROM directory.trash WHERE space = ? AND deleted_at < ?
+                                          ORDER BY deleted_at DESC OFFSET 0) AS latest
+                    WHERE NOT EXISTS (SELECT FROM visible WHERE group_id = latest.group_id
+                                         AND (deleted_at, entry) > (latest.deleted_at, latest.entry) OFFSET 0)
+                      AND EXISTS (SELECT FROM visible WHERE entry = latest.entry OFFSET 0)
+                    ORDER BY deleted_at DESC LIMIT ?))
+             GROUP BY group_id ORDER BY 3 DESC""".formatted(Trash.VISIBLE);
 
-    private final Trash trash;
+    /** Items that were deleted together. The summary has their first path, lowest number and latest times. */
+    public record Deletion(Trash.Item summary, int count, String lastPath) {
+    }
+
+    private final Directory directory;
     private final Database database;
 
-    public RecentDeletions(Trash trash, Database database) {
-        this.trash = trash;
+    public RecentDeletions(Directory directory, Database database) {
+        this.directory = directory;
         this.database = database;
     }
 
@@ -36,10 +62,21 @@ public final class RecentDeletions {
             Object subjects = connection.createArrayOf("text", caller.accountAndGroups(connection).toArray());
             Page<Deletion> newest = Page.empty();
             for (String space : Sql.rows(connection, SPACES, row -> row.getString(1), subjects, subjects)) {
-                newest = merge(newest, trash.deletions(connection, space, time, caller, newPage()));
+                newest = merge(newest, inSpace(connection, space, time, caller));
             }
             return newest;
         });
+    }
+
+    private Page<Deletion> inSpace(Connection connection, String space, Instant time, Caller caller)
+            throws SQLException {
+        Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
+        PageBuilder<Deletion> page = newPage();
+        return !top.inherited().has(Right.READ) ? Page.empty() : page.read(connection, GROUPS,
+                row -> new Deletion(Trash.item(space, row, caller), row.getInt(10), row.getString(11)), top.space(),
+                directory.now(), top.inherited().has(Right.DELETE),
+                VisibleHistory.start(connection, top, caller, Right.DELETE), caller.subjects(connection), top.space(),
+                time, page.wanted());
     }
 
     private static Page<Deletion> merge(Page<Deletion> one, Page<Deletion> other) {

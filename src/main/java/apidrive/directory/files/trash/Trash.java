@@ -47,7 +47,7 @@ public final class Trash {
     private static final int MAX_RESTORED = 1_000;  // in one call: a few seconds
 
     /** Has only what the caller may delete, and nothing that was deleted before it was shared with the caller. */
-    private static final String VISIBLE = """
+    static final String VISIBLE = """
               FROM directory.trash JOIN directory.entry USING (space, entry)
              WHERE space = ? AND ends_at > (SELECT directory.guarded(?))
                AND (? AND COALESCE(moved_at, deleted_at) > ?
@@ -64,21 +64,6 @@ public final class Trash {
     private static final String OF_GROUP = ITEMS + """
             AND group_id = ? AND starts_with(path, ?) AND (octet_length(path), -entry) > (?, ?)
             ORDER BY octet_length(path), -entry LIMIT ?""";
-    /** Finds the latest item of each group first. OFFSET 0 makes PostgreSQL stop checking when the page is full. */
-    private static final String GROUPS = """
-            WITH visible AS NOT MATERIALIZED (SELECT trash.*, version %s)
-            SELECT min(entry), min(path COLLATE "C"), max(deleted_at), max(ends_at), bool_and(version IS NOT NULL),
-                   bool_or(is_partial), bool_or(is_moved), group_id, directory.present_name(NULL,
-                       regexp_replace(min(deleted_by), ' [^ ]*( move)?$', ''), max(deleted_at)),
-                   count(*), max(path COLLATE "C") FROM visible
-             WHERE group_id = ANY (ARRAY(
-                   SELECT group_id FROM (SELECT * FROM directory.trash WHERE space = ? AND deleted_at < ?
-                                          ORDER BY deleted_at DESC OFFSET 0) AS latest
-                    WHERE NOT EXISTS (SELECT FROM visible WHERE group_id = latest.group_id
-                                         AND (deleted_at, entry) > (latest.deleted_at, latest.entry) OFFSET 0)
-                      AND EXISTS (SELECT FROM visible WHERE entry = latest.entry OFFSET 0)
-                    ORDER BY deleted_at DESC LIMIT ?))
-             GROUP BY group_id ORDER BY 3 DESC""".formatted(VISIBLE);
     private static final String REMOVE = """
             DELETE FROM directory.trash WHERE space = ? AND entry = ? AND ends_at > (SELECT directory.guarded(?))
             RETURNING ends_at""";
@@ -111,10 +96,6 @@ public final class Trash {
      * @param isComplete false if the call has ended at its limit, and must be repeated
      */
     public record Restored(int restored, int taken, boolean isComplete) {
-    }
-
-    /** Items that were deleted together. The summary has their first path, lowest number and latest times. */
-    public record Deletion(Item summary, int count, String lastPath) {
     }
 
     /** The items that one transaction has tried, how many of them it has restored, and whether the group has more. */
@@ -182,17 +163,6 @@ public final class Trash {
         return page.read(connection, PAGE, row -> item(space, row, caller), top.space(), directory.now(),
                 top.inherited().has(Right.DELETE), VisibleHistory.start(connection, top, caller, Right.DELETE),
                 caller.subjects(connection), after, page.wanted());
-    }
-
-    /** Fills a page with the groups before a time that the caller may restore, the newest first. */
-    Page<Deletion> deletions(Connection connection, String space, Instant time, Caller caller,
-            PageBuilder<Deletion> page) throws SQLException {
-        Found top = PathLookup.find(connection, FilePath.parse(space, ""), caller);
-        return !top.inherited().has(Right.READ) ? Page.empty() : page.read(connection, GROUPS,
-                row -> new Deletion(item(space, row, caller), row.getInt(10), row.getString(11)), top.space(),
-                directory.now(), top.inherited().has(Right.DELETE),
-                VisibleHistory.start(connection, top, caller, Right.DELETE), caller.subjects(connection), top.space(),
-                time, page.wanted());
     }
 
     /**
@@ -365,7 +335,7 @@ public final class Trash {
                 .orElseThrow(() -> missing(number)).equals(History.NO_END);
     }
 
-    private static Item item(String space, ResultSet row, Caller caller) throws SQLException {
+    static Item item(String space, ResultSet row, Caller caller) throws SQLException {
         FilePath path = FilePath.parse(space, row.getString(2));
         return new Item(row.getLong(1), row.getBoolean(5) ? path.asFile() : path, Instants.instant(row, 3),
                 Instants.instant(row, 4), row.getBoolean(6), row.getBoolean(7), row.getObject(8, UUID.class),
