@@ -92,7 +92,9 @@ class GroupPagesIT extends OwnNodePageFixture {
         admin.ok("POST", "/api/admin/accounts", "Name", "aschmidt", "DisplayName", "Anna");
         String members = tom.read("/api/drive/groups/marketing/members");
 
-        browser.type("person", "Anna", Keys.ENTER);
+        browser.type("person", "Jonas Weber", Keys.ENTER);  // the last one picked, and a member by now
+        browser.awaitText("Choose a name from the list");
+        browser.type("person", Keys.chord(Keys.CONTROL, "a"), "Anna", Keys.ENTER);
         browser.awaitText("Choose a name from the list");
         browser.find("[aria-label='Role: mara']").sendKeys(Keys.ARROW_UP);
         browser.awaitText("Stop being a manager?");

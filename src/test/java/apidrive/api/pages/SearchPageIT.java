@@ -45,6 +45,11 @@ class SearchPageIT extends PageFixture {
                 import('/shared/http.js').then(({ send, drive }) => send(method, drive(route)))
                   .catch((failure) => done(`${failure.type} ${failure.message}`));""";
         files.write("Loop/inner/a.txt", "a");
+        files.write("Records/first.txt", "a");
+        node.directory().execute("""
+                UPDATE directory.entry SET versioning = 'ENABLED', has_object_lock = true,
+                       default_lock_mode = 'COMPLIANCE', default_lock_days = 30 WHERE key = 'Records/'""");
+        files.write("Records/kept.txt", "b");
         browser.language("de-DE");
         try {
             browser.driver.navigate().refresh();
@@ -53,8 +58,10 @@ class SearchPageIT extends PageFixture {
                     .asString().contains("problem:malformed", "in sich selbst");
             assertThat(browser.driver.executeAsyncScript(send, "GET", "files/mara/absent?info"))
                     .asString().contains("problem:file-not-found", "Papierkorb");
+            assertThat(browser.driver.executeAsyncScript(send, "POST", "files/mara/Records/kept.txt?trash"))
+                    .asString().contains("problem:object-locked").containsPattern("bis .*\\d{4}, \\d\\d:\\d\\d");
         } finally {
-            browser.language("en-US");
+            browser.language("en-GB");
             browser.driver.navigate().refresh();
         }
     }
