@@ -1,12 +1,15 @@
 package apidrive.api.pages;
 
+import static apidrive.testing.HangGuard.MAX_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 import apidrive.api.pages.proxy.FaultProxy;
 import apidrive.testing.Reply;
@@ -42,9 +45,11 @@ class PageLayoutIT extends PageFixture {
             browser.awaitState("failed");
             browser.choose("#get-input", manifest);
             browser.awaitState("ready");
+            AtomicLong sent = new AtomicLong();
             proxy.inject((exchange, body) -> {
                 if (exchange.getRequestURI().getPath().contains("/batch/")) {
-                    delay(500);
+                    // The last batches wait until the proxy is closed, so the file is still in progress when checked.
+                    Thread.sleep(sent.addAndGet(body.length) < 16_000_000 ? Duration.ofMillis(500) : MAX_WAIT);
                 }
                 boolean isPart = exchange.getRequestMethod().equals("PATCH");
                 if (isPart) {
@@ -56,7 +61,7 @@ class PageLayoutIT extends PageFixture {
             browser.choose("#share-input", file("Waits.iso", 2_000_000, 9));
             browser.awaitState("waiting");
             browser.choose("#put-input", file("Letters and drawings.zip", 24_000_000, screen.hashCode() + 1));
-            browser.await("a part is done", () -> browser.row().matches("(?s).*\\d of 24 MB.*MB/s.*"));
+            browser.await("a part is done", () -> browser.row().matches("(?s).*\\d of 24 MB.*B/s.*"));
             browser.screenshot("home-rows-" + screen);
             assertFitsAndIsAccessible();
             browser.press("Cancel");

@@ -110,11 +110,13 @@ class UploadPageIT {
     void resumes_after_a_reload_while_the_old_connection_lingers() throws IOException {
         Path file = file("again.bin", SIZE, 3);
         proxy.throttle(SLOW);
+        proxy.holdUploadsAt(SIZE * 7L / 10);
         proxy.lag(4_000);
         browser.choose("#share-input", file);
         awaitPercent(45);
         browser.clearLogsAndOpen(proxy.uri("/"));
         proxy.throttle(FAST);
+        proxy.releaseUploads();
         long before = proxy.sent();
         browser.choose("#share-input", file);
         browser.awaitState("done");
@@ -126,12 +128,14 @@ class UploadPageIT {
     @Test
     void an_upload_pauses_resumes_and_leaves_nothing_when_cancelled() throws IOException {
         proxy.throttle(SLOW);
+        proxy.holdUploadsAt(SIZE * 9L / 10);
         browser.choose("#share-input", file("paused.bin", SIZE, 4));
         awaitPercent(20);
         browser.pause();
         browser.press("Resume");
         awaitPercent(50);
         browser.press("Cancel");
+        proxy.releaseUploads();
         browser.await("that the upload is ended",
                 () -> network.node(0).database()
                 .number("SELECT count(*) FROM directory.upload WHERE file_name = 'paused.bin'") == 0);

@@ -22,6 +22,8 @@ public final class TcpProxy implements AutoCloseable {
     private static final int BUFFER_BYTES = 16 * 1024;
     /** By default, Linux buffers 4 MB for a busy node. They would count as sent, and be lost at a break. */
     private static final int SEND_BUFFER_BYTES = 64 * 1024;
+    private static final int MAX_HEAD_BYTES = 2 * 1024;  // of a request without a body
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -29,6 +31,7 @@ public final class TcpProxy implements AutoCloseable {
     private final ServerSocket listener;
     private final URI node;
     private volatile long bytesPerSecond = Long.MAX_VALUE;
+    private volatile long maxSent = Long.MAX_VALUE;
     private volatile int lag;
 
     public TcpProxy(URI node) {
@@ -50,6 +53,15 @@ public final class TcpProxy implements AutoCloseable {
         this.bytesPerSecond = bytesPerSecond;
     }
 
+    /** Keeps uploads from ending: once {@link #sent} has reached this number, only small requests pass. */
+    public void holdUploadsAt(long bytes) {
+        maxSent = bytes;
+    }
+
+    public void releaseUploads() {
+        maxSent = Long.MAX_VALUE;
+    }
+
     /** Delays closing the connection to the node after the browser has disconnected. */
     public void lag(int milliseconds) {
         lag = milliseconds;
@@ -67,6 +79,7 @@ public final class TcpProxy implements AutoCloseable {
 
     @Override
     public void close() {
+        releaseUploads();
         try {
             listener.close();
         } catch (IOException e) {
@@ -116,6 +129,9 @@ public final class TcpProxy implements AutoCloseable {
     private void copy(InputStream in, OutputStream out, boolean isToNode) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+            while (isToNode && read > MAX_HEAD_BYTES && sent.get() >= maxSent) {
+                Threads.sleep(POLL_INTERVAL);
+            }
             out.write(buffer, 0, read);
             if (isToNode) {
                 sent.addAndGet(read);
