@@ -10,10 +10,12 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
 
+import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.convert.XmlKeys;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
+import apidrive.api.s3.request.StorageClass;
 import apidrive.common.name.BucketName;
 import apidrive.common.sql.Page;
 import apidrive.common.xml.XmlElement;
@@ -66,7 +68,8 @@ record BucketListings(S3Storage storage, S3Call call) {
         String last = "";
         for (int count = 0; count < limit && buckets.hasNext(); count++) {
             Entry bucket = buckets.next();
-            write(out, XmlElement.of("Bucket").add("Name", bucket.name()).add("CreationDate", bucket.storedAt())
+            write(out, XmlElement.of("Bucket").add("Name", bucket.name())
+                    .add("CreationDate", ObjectHeaders.shown(bucket.storedAt()))
                     .toXml());
             last = bucket.path();
         }
@@ -81,8 +84,9 @@ record BucketListings(S3Storage storage, S3Call call) {
 
     private XmlElement upload(Multipart.Summary upload) {
         return XmlElement.of("Upload").add("Key", encode(upload.key().key())).add("UploadId", upload.id())
-                .add(call.owner("Initiator")).add(call.owner("Owner")).add("StorageClass", Features.STANDARD)
-                .add("Initiated", upload.createdAt());
+                .add(call.owner("Initiator")).add(call.owner("Owner"))
+                .add("StorageClass", upload.storageClass().orElse(StorageClass.STANDARD))
+                .add("Initiated", ObjectHeaders.shown(upload.createdAt()));
     }
 
     private String encode(String key) {

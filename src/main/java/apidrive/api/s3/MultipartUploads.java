@@ -24,6 +24,7 @@ import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
+import apidrive.api.s3.request.StorageClass;
 import apidrive.api.s3.request.VerifiedBody;
 import apidrive.common.text.UpperCase;
 import apidrive.common.tree.Label;
@@ -75,7 +76,8 @@ record MultipartUploads(S3Storage storage, S3Call call) {
         Multipart upload = stored.upload().requireUnfinished();
         List<Multipart.Part> page = stored.parts().stream().limit(limit).toList();
         Answer answer = call.answer(root("ListPartsResult").add("UploadId", upload.id()).add(call.owner("Initiator"))
-                .add(call.owner("Owner")).add("StorageClass", Features.STANDARD).add("PartNumberMarker", after)
+                .add(call.owner("Owner")).add("StorageClass", StorageClass.of(upload.settings().label()))
+                .add("PartNumberMarker", after)
                 .add("NextPartNumberMarker", page.isEmpty() ? after : page.getLast().number())
                 .add("MaxParts", limit).add("IsTruncated", stored.parts().size() > limit)
                 .add("ChecksumAlgorithm", upload.settings().checksumAlgorithm())
@@ -120,8 +122,8 @@ record MultipartUploads(S3Storage storage, S3Call call) {
 
     /** Adds the time, the ETag and the checksum of a part. */
     static XmlElement describe(XmlElement element, Multipart.Part part) {
-        return MultipartChecksum.add(element.add("LastModified", part.storedAt()).add("ETag", '"' + part.md5() + '"'),
-                part.checksum());
+        return MultipartChecksum.add(element.add("LastModified", ObjectHeaders.shown(part.storedAt()))
+                .add("ETag", '"' + part.md5() + '"'), part.checksum());
     }
 
     /** Returns the parameter {@code partNumber}. Throws MALFORMED. */

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.convert.XmlKeys;
 import apidrive.api.s3.format.S3Xml;
-import apidrive.api.s3.request.Features;
+import apidrive.api.s3.request.StorageClass;
 import apidrive.common.sql.Page;
 import apidrive.common.xml.XmlElement;
 import apidrive.directory.protocols.s3.KeyListing.Line;
@@ -77,8 +77,10 @@ record ObjectListings(S3Storage storage, S3Call call) {
 
     private Stream<XmlElement> objects(Page<Line<ListedKey>> page, boolean hasOwner) {
         return page.items().stream().flatMap(line -> line.value().stream()).map(key -> {
-            XmlElement object = withFile(XmlElement.of("Contents").add("Key", encode(key.name()))
-                    .add("LastModified", key.storedAt()), ObjectHeaders.quotedTag(key.entityTag()), key.size());
+            XmlElement object = XmlElement.of("Contents").add("Key", encode(key.name()))
+                    .add("LastModified", ObjectHeaders.shown(key.storedAt()))
+                    .add("ETag", ObjectHeaders.quotedTag(key.entityTag())).add("Size", key.size())
+                    .add("StorageClass", key.storageClass().orElse(StorageClass.STANDARD));
             return hasOwner ? object.add(call.owner("Owner")) : object;
         });
     }
@@ -86,13 +88,9 @@ record ObjectListings(S3Storage storage, S3Call call) {
     private XmlElement version(String key, KeyVersion version) {
         XmlElement element = XmlElement.of(version.isDeleteMarker() ? "DeleteMarker" : "Version")
                 .add("Key", encode(key)).add("VersionId", version.id()).add("IsLatest", version.isLatest())
-                .add("LastModified", version.storedAt()).add(call.owner("Owner"));
-        return version.isDeleteMarker() ? element
-                : withFile(element, ObjectHeaders.entityTag(version.file()), version.size());
-    }
-
-    private static XmlElement withFile(XmlElement element, String entityTag, long size) {
-        return element.add("ETag", entityTag).add("Size", size).add("StorageClass", Features.STANDARD);
+                .add("LastModified", ObjectHeaders.lastModified(version)).add(call.owner("Owner"));
+        return version.isDeleteMarker() ? element : element.add("ETag", ObjectHeaders.entityTag(version.file()))
+                .add("Size", version.size()).add("StorageClass", StorageClass.of(ObjectHeaders.label(version)));
     }
 
     private <T> Stream<XmlElement> prefixes(Page<Line<T>> page) {

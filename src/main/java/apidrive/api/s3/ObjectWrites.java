@@ -16,6 +16,7 @@ import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
+import apidrive.api.s3.request.StorageClass;
 import apidrive.common.text.UpperCase;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.features.access.CannedAcl;
@@ -75,7 +76,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         Keys.Copied copied = stored.orElseGet(() ->
                 storage.keys().copy(copy, call.key(), call.caller(), S3Conditions.ofWrite(call.request())));
         Answer answer = call.answer(MultipartChecksum.addWithType(S3Xml.root("CopyObjectResult")
-                .add("LastModified", copied.copy().storedAt())
+                .add("LastModified", ObjectHeaders.lastModified(copied.copy()))
                 .add("ETag", ObjectHeaders.entityTag(copied.copy().file())), copied.copy().attributes().checksum()));
         new ExpiryHeaders(storage, call).add(answer, copied.copy());
         return CopySource.withVersion(ObjectHeaders.withNewVersion(answer, copied.copy().id()), copied.source());
@@ -86,12 +87,13 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         boolean replaces = isReplaced("x-amz-metadata-directive");
         boolean replacesTags = isReplaced("x-amz-tagging-directive");
         ObjectLock lock = LockHeaders.read(request);
-        if (source.key().equals(call.key()) && source.versionId().isEmpty() && !replaces && !replacesTags
+        boolean hasClass = StorageClass.of(request).isPresent();
+        if (source.key().equals(call.key()) && source.versionId().isEmpty() && !replaces && !replacesTags && !hasClass
                 && request.header(Features.ENCRYPTION).isEmpty() && lock.equals(ObjectLock.NONE)) {
             throw S3Error.INVALID_REQUEST.because("A copy of an object onto itself must change its metadata.");
         }
         return new Keys.Copy(source.key(), source.versionId(), source::require,
-                replaces ? Optional.of(ObjectHeaders.label(request)) : Optional.empty(),
+                label -> replaces ? ObjectHeaders.label(request) : StorageClass.apply(request, label),
                 replaces ? Optional.of(ObjectHeaders.metadata(request)) : Optional.empty(),
                 replacesTags ? Optional.of(Tagging.ofHeader(request)) : Optional.empty(), Acls.ofHeader(request),
                 lock);
@@ -121,7 +123,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
             return Optional.empty();
         }
         try (InputStream bytes = open(source, copy.source(), from)) {
-            Upload upload = new Upload(bytes, source.size(), copy.label().orElse(ObjectHeaders.label(source)),
+            Upload upload = new Upload(bytes, source.size(), copy.label().apply(ObjectHeaders.label(source)),
                     copy.metadata().or(() -> source.file().map(FileVersion::metadata)).orElse(Map.of()));
             Precondition condition = S3Conditions.ofWrite(call.request());
             KeyAttributes attributes = new KeyAttributes(copy.tags().orElse(Map.of()), Map.of(), copy.acl());

@@ -21,6 +21,8 @@ import apidrive.common.text.LowerCase;
  */
 public record Label(String mediaType, Optional<String> fileName, Map<String, String> headers) {
     public static final String CONTENT_ENCODING = "Content-Encoding";
+    /** The header with an object's storage class in S3, unless that is STANDARD. It has no effect. */
+    public static final String STORAGE_CLASS = "x-amz-storage-class";
     public static final String OCTETS = "application/octet-stream";
     /** The label of an object uploaded without a type or name. */
     public static final Label NONE = new Label(OCTETS, Optional.empty());

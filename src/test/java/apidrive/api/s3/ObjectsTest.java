@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
 import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
@@ -264,6 +266,43 @@ class ObjectsTest {
         assertThat(error(() -> put("b", "", r -> r.sseCustomerAlgorithm("AES256")))).isEqualTo("501 NotImplemented");
         assertThat(error(() -> put("b", "", r -> r.storageClass("GLACIER")))).isEqualTo("400 InvalidStorageClass");
         assertThat(list("", "", "", 10)).containsExactly("a");
+    }
+
+    @Test
+    void shows_the_storage_class_of_an_object_everywhere() {
+        put("a", "one", r -> r.storageClass("STANDARD_IA").cacheControl("no-cache"));
+        s3.copyObject(r -> r.sourceBucket(bucket).sourceKey("a").destinationBucket(bucket).destinationKey("b"));
+        s3.copyObject(r -> r.sourceBucket(bucket).sourceKey("a").destinationBucket(bucket).destinationKey("a")
+                .storageClass("ONEZONE_IA"));
+        String id = s3.createMultipartUpload(r -> r.bucket(bucket).key("c").storageClass("GLACIER_IR")).uploadId();
+        String tag = s3.uploadPart(r -> r.bucket(bucket).key("c").uploadId(id).partNumber(1),
+                RequestBody.fromString("part")).eTag();
+        assertThat(List.of(s3.listParts(r -> r.bucket(bucket).key("c").uploadId(id)).storageClassAsString(),
+                s3.listMultipartUploads(r -> r.bucket(bucket)).uploads().getFirst().storageClassAsString()))
+                .containsOnly("GLACIER_IR");
+        s3.completeMultipartUpload(r -> r.bucket(bucket).key("c").uploadId(id)
+                .multipartUpload(parts -> parts.parts(CompletedPart.builder().partNumber(1).eTag(tag).build())));
+
+        assertThat(s3.listObjectsV2(r -> r.bucket(bucket)).contents()).map(one -> one.storageClassAsString())
+                .containsExactly("ONEZONE_IA", "STANDARD", "GLACIER_IR");
+        assertThat(s3.listObjectVersions(r -> r.bucket(bucket)).versions()).map(one -> one.storageClassAsString())
+                .containsExactly("ONEZONE_IA", "STANDARD", "GLACIER_IR");
+        assertThat(List.of("a", "b", "c")).map(key -> s3.headObject(r -> r.bucket(bucket).key(key)))
+                .map(head -> head.storageClassAsString() + " " + head.cacheControl())
+                .containsExactly("ONEZONE_IA no-cache", "null no-cache", "GLACIER_IR null");
+        assertThat(s3.getObjectAttributes(r -> r.bucket(bucket).key("a").objectAttributesWithStrings("StorageClass"))
+                .storageClassAsString()).isEqualTo("ONEZONE_IA");
+    }
+
+    @Test
+    void listings_and_copies_show_the_same_time_as_head() {
+        put("a", "one", r -> r.contentType("text/plain"));
+        Instant copied = s3.copyObject(r -> r.sourceBucket(bucket).sourceKey("a").destinationBucket(bucket)
+                .destinationKey("b")).copyObjectResult().lastModified();
+
+        assertThat(List.of(copied, s3.listObjectsV2(r -> r.bucket(bucket)).contents().getLast().lastModified(),
+                s3.listObjectVersions(r -> r.bucket(bucket)).versions().getLast().lastModified()))
+                .containsOnly(s3.headObject(r -> r.bucket(bucket).key("b")).lastModified());
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import apidrive.api.s3.format.ChecksumAlgorithm;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
+import apidrive.api.s3.request.StorageClass;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.HeaderText;
 import apidrive.directory.files.lookup.Bucket;
@@ -46,7 +47,7 @@ public final class ObjectHeaders {
     private ObjectHeaders() {
     }
 
-    /** Returns the media type with the standard headers that are stored. Throws MALFORMED. */
+    /** Returns the media type with the headers that are stored. Throws MALFORMED and InvalidStorageClass. */
     public static Label label(S3Request request) {
         Map<String, String> headers = new HashMap<>();
         STORED.forEach(name -> request.header(name).ifPresent(value -> headers.put(name, value)));
@@ -56,7 +57,8 @@ public final class ObjectHeaders {
         String encodings = Stream.of(request.header(Label.CONTENT_ENCODING).orElse("").split(","))
                 .filter(name -> !name.strip().equalsIgnoreCase("aws-chunked")).collect(Collectors.joining(","));
         String mediaType = Label.of(request.header("Content-Type").orElse(null), null).mediaType();
-        return new Label(mediaType, Optional.empty(), headers).withContentEncoding(encodings.strip());
+        return StorageClass.apply(request,
+                new Label(mediaType, Optional.empty(), headers).withContentEncoding(encodings.strip()));
     }
 
     /** Returns the {@code x-amz-meta-} headers, with names in lower case. Throws MALFORMED and TOO_LARGE. */
@@ -88,9 +90,14 @@ public final class ObjectHeaders {
         return Optional.of(version.id()).filter(_ -> version.bucket().versioning() != Bucket.Versioning.NEVER);
     }
 
-    /** The time of a version, with the precision of HTTP dates. */
+    /** Returns a time as S3 shows it: with the precision of HTTP dates, so that listings agree with headers. */
+    public static Instant shown(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** The {@link #shown} time of a version. */
     public static Instant lastModified(KeyVersion version) {
-        return version.storedAt().truncatedTo(ChronoUnit.SECONDS);
+        return shown(version.storedAt());
     }
 
     public static Label label(KeyVersion version) {

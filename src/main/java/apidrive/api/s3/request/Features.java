@@ -15,8 +15,6 @@ public final class Features {
     public static final String ENCRYPTION = "x-amz-server-side-encryption";
     /** The files of an account or a group are always encrypted with AES-256. */
     public static final String AES256 = "AES256";
-    /** The only storage class. */
-    public static final String STANDARD = "STANDARD";
 
     private static final Pattern MISSING_HEADERS = Pattern.compile("x-amz-(grant-|website-|write-offset-"
             + "|object-lock-(?!mode$|retain-until-date$|legal-hold$)"
@@ -27,7 +25,7 @@ public final class Features {
     private Features() {
     }
 
-    /** Throws NotImplemented, InvalidStorageClass or MALFORMED. */
+    /** Throws NotImplemented or MALFORMED. */
     public static void check(S3Request request) {
         checkEncryption(request);
         request.headers().keySet().forEach(name -> {
@@ -35,10 +33,6 @@ public final class Features {
                 throw notImplemented("The header " + name);
             }
         });
-        if (request.header("x-amz-storage-class").filter(name -> !name.isEmpty() && !name.equals(STANDARD))
-                .isPresent()) {
-            throw S3Error.INVALID_STORAGE_CLASS.because("The only storage class is " + STANDARD + ".");
-        }
         if (request.method().equals("PUT") && request.header("content-range").isPresent()) {  // RFC 9110 §14.5
             throw MALFORMED.because("a PUT replaces the whole object, so it cannot have a Content-Range");
         }

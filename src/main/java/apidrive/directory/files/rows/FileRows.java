@@ -52,11 +52,11 @@ public final class FileRows {
             version.stored_at AS file_stored_at, content, aes_key, deflated, md5, headers::text, multipart_tag,
             version.space AS file_space, version.entry AS file_entry, inline""";
 
-    /** The {@link #COLUMNS} for lists: no inline bytes, no metadata, and no header but Content-Encoding. */
+    /** The {@link #COLUMNS} for lists: no inline bytes, no metadata, and only two of the headers. */
     public static final String LISTED_COLUMNS = COLUMNS.replace("metadata::text", "'{}' AS metadata")
             .replace("inline", "NULL::bytea AS inline").replace("headers::text", """
-                    jsonb_strip_nulls(jsonb_build_object('Content-Encoding', headers -> 'Content-Encoding'))::text
-                        AS headers""");
+                    jsonb_strip_nulls(jsonb_build_object('Content-Encoding', headers -> 'Content-Encoding',
+                        'x-amz-storage-class', headers -> 'x-amz-storage-class'))::text AS headers""");
     private static final String JOIN_CURRENT = """
             LEFT JOIN LATERAL (
                 SELECT %s FROM directory.version JOIN directory.content USING (space, content)

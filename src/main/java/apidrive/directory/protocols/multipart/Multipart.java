@@ -71,8 +71,9 @@ public record Multipart(int space, UUID id, ObjectKey key, Instant startedAt, Se
     public record Result(String entityTag, String versionId, Map<String, String> checksum) {
     }
 
-    /** An unfinished upload in a list; {@code size} counts the bytes of its parts. */
-    public record Summary(UUID id, ObjectKey key, long size, Instant createdAt, Instant endsAt) {
+    /** An unfinished upload in a list; {@code size} counts the bytes of its parts. STANDARD is an empty class. */
+    public record Summary(UUID id, ObjectKey key, long size, Instant createdAt, Instant endsAt,
+            Optional<String> storageClass) {
         /** The path of the file below its space. */
         public String path() {
             return key.bucket().isEmpty() ? key.key() : key.path().toString();

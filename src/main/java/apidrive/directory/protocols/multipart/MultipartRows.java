@@ -61,7 +61,7 @@ public final class MultipartRows {
     private static final String UNFINISHED = """
             SELECT upload, name, bucket, key,
                    (SELECT sum(size) FROM directory.part WHERE space = listed.space AND upload = listed.upload),
-                   listed.created_at, ends_at
+                   listed.created_at, ends_at, headers ->> 'x-amz-storage-class'
               FROM directory.multipart_upload AS listed JOIN directory.space USING (space)
              WHERE space = ? AND entity_tag IS NULL AND ends_at > ?
                AND (NOT ? OR credential IS NOT DISTINCT FROM ?::uuid) AND %s
@@ -165,7 +165,7 @@ public final class MultipartRows {
     private static Multipart.Summary summary(ResultSet row) throws SQLException {
         return new Multipart.Summary(row.getObject(1, UUID.class),
                 new ObjectKey(row.getString(2), row.getString(3), row.getString(4)), row.getLong(5),
-                Instants.instant(row, 6), Instants.instant(row, 7));
+                Instants.instant(row, 6), Instants.instant(row, 7), Optional.ofNullable(row.getString(8)));
     }
 
     private static int textBytes(Multipart.Summary upload) {

@@ -75,7 +75,7 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
                                            AND key > child.key ORDER BY key LIMIT 1))
                                    WHEN is_key THEN key || chr(1) END AS end_key OFFSET 0) AS range
                  WHERE depth > 0 AND step < %1$d AND (path IS NULL OR starts_with(path, prefix)))
-            SELECT name, entry, stored_at, size, COALESCE(multipart_tag, encode(md5, 'hex')), resume_at
+            SELECT name, entry, stored_at, size, COALESCE(multipart_tag, encode(md5, 'hex')), storage_class, resume_at
               FROM given, (SELECT COALESCE(common, above || key) AS name, CASE WHEN common IS NULL THEN entry END,
                                   stored_at, version, CASE WHEN step = %1$d THEN lowest END
                              FROM given, walk LEFT JOIN LATERAL (
@@ -85,7 +85,8 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
                             WHERE first_key IS NOT NULL OR step = %1$d
                             LIMIT (SELECT wanted FROM given)) AS page (name, entry, stored_at, version, resume_at)
               LEFT JOIN LATERAL (
-                   SELECT size, multipart_tag, md5 FROM directory.version JOIN directory.content USING (space, content)
+                   SELECT size, multipart_tag, md5, headers ->> 'x-amz-storage-class' AS storage_class
+                     FROM directory.version JOIN directory.content USING (space, content)
                     WHERE space = given.space AND entry = page.entry AND version = page.version LIMIT 1) AS current
                 ON true
              ORDER BY name""".formatted(MAX_STEPS, FileName.AFTER_ALL);
@@ -158,6 +159,6 @@ record KeyWalk(Connection connection, Bucket bucket, KeyQuery query) {
 
     private static ListedKey listedKey(ResultSet row) throws SQLException {
         return new ListedKey(row.getString(1), row.getLong(2), Instants.instant(row, 3), row.getLong(4),
-                Optional.ofNullable(row.getString(5)));
+                Optional.ofNullable(row.getString(5)), Optional.ofNullable(row.getString(6)));
     }
 }

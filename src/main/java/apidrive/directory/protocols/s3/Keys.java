@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
@@ -54,9 +55,10 @@ public final class Keys {
      * The source of a copy, and the values that replace those of the source.
      *
      * @param check gets the source, and throws if it does not exist or must not be copied
+     * @param label gets the label of the source, and returns that of the copy
      */
     public record Copy(ObjectKey source, Optional<String> versionId, Consumer<Optional<KeyVersion>> check,
-            Optional<Label> label, Optional<Map<String, String>> metadata, Optional<Map<String, String>> tags,
+            UnaryOperator<Label> label, Optional<Map<String, String>> metadata, Optional<Map<String, String>> tags,
             CannedAcl acl, ObjectLock lock) {
     }
 
@@ -128,7 +130,7 @@ public final class Keys {
             KeyVersion source = found.orElseThrow().version();
             StoredObject object = original.object();
             VersionDraft draft = new VersionDraft(original.content(), new StoredObject(object.root(), object.size(),
-                    object.digests(), copy.label().orElse(object.label())), original.encrypted(),
+                    object.digests(), copy.label().apply(object.label())), original.encrypted(),
                     copy.metadata().orElse(original.metadata()),
                     copy.metadata().isPresent() ? FileStat.NONE : original.stat(), copy.lock());
             KeyAttributes attributes = new KeyAttributes(copy.tags().orElse(source.attributes().tags()),
