@@ -3,8 +3,7 @@
 import { el } from '../../shared/dom.js';
 import { button, copyField, doneButton, endField, endsAt, field, form, iconButton, openDialog,
   submit } from '../../shared/forms.js';
-import { helpLink } from '../../shared/help.js';
-import { send } from '../../shared/http.js';
+import { drive, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { t } from '../../shared/language.js';
 import { head, row } from '../../shared/parts.js';
@@ -14,6 +13,7 @@ import { sentence, until } from '../../shared/format.js';
 import { acceptedBuckets } from './accepted-buckets.js';
 import { describeLimit, limitFields, limitOf } from './limit.js';
 import { CREDENTIALS, confirmRevocation, createdText, usedText } from './revocation.js';
+import { s3Endpoint, s3Programs } from './s3-programs.js';
 
 const KINDS = [
   {
@@ -25,7 +25,7 @@ const KINDS = [
     use: t('For apps that ask for a name and a password, such as Finder or Windows Explorer.'),
     user: t('Name'),
     secret: t('Password'),
-    address: { label: t('WebDAV address'), url: new URL('../../dav/', import.meta.url).href },
+    address: t('WebDAV address'),
   },
   {
     id: 'token',
@@ -45,7 +45,7 @@ const KINDS = [
     use: t('For S3 programs. Your top folders are the buckets, unless their names have spaces or accents.'),
     user: t('Key ID'),
     secret: t('Secret'),
-    address: { label: t('Endpoint'), url: new URL('../../s3', import.meta.url).href },
+    address: t('Endpoint'),
   },
 ];
 
@@ -54,7 +54,8 @@ export const apps = {
   title: t('Apps and keys'),
   icon: 'key',
   async build({ session: { Account: account }, reload }) {
-    const all = await send('GET', CREDENTIALS);
+    const [all, { S3Address }] = await Promise.all([send('GET', CREDENTIALS), send('GET', drive('account'))]);
+    const urls = { 'app-password': new URL('../../dav/', import.meta.url).href, 'access-key': s3Endpoint(S3Address) };
     const grants = all.filter((one) => one.Kind === 'grant');
     return [
       head(t('Apps and keys'), t('Give programs one of these instead of your password, with only what they need.')),
@@ -68,8 +69,8 @@ export const apps = {
       ...KINDS.map((kind) =>
         el('section', { class: 'part' },
           el('div', { class: 'head' }, el('div', {}, el('h2', {}, kind.title), el('p', {}, kind.use)),
-            button(kind.add, () => create(kind, account, reload))),
-          kind.address && copyField(kind.address.label, kind.address.url),
+            button(kind.add, () => create(kind, urls[kind.id], account, reload))),
+          urls[kind.id] && copyField(kind.address, urls[kind.id]),
           el('ul', { class: 'rows' },
             all.filter((one) => one.Kind === kind.id && !one.IsDevice)
               .map((one) => credentialRow(one, reload, describeLimit(one, account)))))
@@ -79,9 +80,9 @@ export const apps = {
   },
 };
 
-function credentialRow({ Id, Kind, Name, CreatedAt, UsedAt, EndsAt, IsFolderMissing }, reload, limit) {
+function credentialRow({ Id, GivenId, Kind, Name, CreatedAt, UsedAt, EndsAt, IsFolderMissing }, reload, limit) {
   const use = [
-    Kind === 'access-key' && t('Key ID {id}', { id: Id }),
+    Kind === 'access-key' && t('Key ID {id}', { id: GivenId ?? Id }),
     createdText(CreatedAt),
     usedText(UsedAt),
     until(EndsAt),
@@ -102,7 +103,7 @@ function credentialRow({ Id, Kind, Name, CreatedAt, UsedAt, EndsAt, IsFolderMiss
     UsedAt && undoIcon(Id, Name), iconButton('delete', t('Delete'), Name, remove));
 }
 
-async function create(kind, account, reload) {
+async function create(kind, url, account, reload) {
   const dialog = openDialog(kind.add);
   const limit = await limitFields(account, kind.id === 'access-key').catch((failure) => {
     dialog.show(el('p', { class: 'error', role: 'alert' }, sentence(failure.message)));
@@ -128,11 +129,9 @@ async function create(kind, account, reload) {
         EndsAt: endsAt(days),
         ...limitOf(values),
       });
-      dialog.show(el('p', {}, kind.copy), kind.address && copyField(kind.address.label, kind.address.url),
+      dialog.show(el('p', {}, kind.copy), url && copyField(kind.address, url),
         kind.user && copyField(kind.user, credential.User), copyField(kind.secret, credential.Secret, 'primary'),
-        kind.id === 'access-key'
-          && el('p', {}, t('Choose path-style addresses, and any region.'), ' ',
-            helpLink('docs/use/s3.html', t('How to set up S3 programs'))), doneButton(dialog));
+        kind.id === 'access-key' && url && s3Programs(url, credential, limitOf(values).Path), doneButton(dialog));
       await reload();
     }),
   );

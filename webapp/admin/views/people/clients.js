@@ -1,7 +1,7 @@
 // The dialog with a person's devices, keys and sessions, in which an administrator ends one of them.
 
 import { browserName, confirmWipe } from '../../../shared/devices.js';
-import { button, confirmAction, doneButton, openDialog } from '../../../shared/forms.js';
+import { button, confirmAction, field, form, openDialog, select, submit, VERBATIM } from '../../../shared/forms.js';
 import { helpLink } from '../../../shared/help.js';
 import { offerUndo, undoButton } from '../../../shared/rewind/offers.js';
 import * as api from '../../api.js';
@@ -36,9 +36,33 @@ export async function showClients({ Name, DisplayName }) {
     dialog.show(rows.length > 0
       ? el('ul', { class: 'invited clients' }, rows)
       : el('p', {}, 'No device, key or session uses this account.'),
-      el('p', {}, helpLink('docs/use/stolen-laptop.html', 'If a laptop was stolen')), doneButton(dialog));
+      el('p', {}, helpLink('docs/use/stolen-laptop.html', 'If a laptop was stolen')),
+      el('div', { class: 'buttons' }, button('Add an existing S3 key…', () => addKey(Name, refresh), 'quiet first'),
+        button('Done', dialog.close)));
   }
   draw(first);
+}
+
+async function addKey(person, refresh) {
+  const groups = (await api.get('accounts')).filter(({ Members }) => Members?.includes(person));
+  const dialog = openDialog('Add an existing S3 key');
+  dialog.show(
+    form([
+      el('p', {}, 'A program that moves in from another S3 server keeps its key, and changes only its endpoint. ',
+        helpLink('docs/administer/move-from-s3.html', 'How to move in')),
+      field('What is it for?', { name: 'Name', required: true, maxlength: 64, autocomplete: 'off' }),
+      field('Key ID', { name: 'KeyId', required: true, minlength: 3, ...VERBATIM }),
+      field('Secret', { name: 'Secret', required: true, minlength: 8, ...VERBATIM }),
+      select('Where', 'Space', [
+        ['', `The buckets of ${person}`],
+        ...groups.map(({ Name, DisplayName }) => [Name, `The buckets of ${DisplayName}`]),
+      ]),
+    ], [button('Cancel', dialog.close), submit('Add key')], async ({ Space, ...values }) => {
+      await api.post(`accounts/${person}/access-keys`, { ...values, ...Space && { Space } });
+      dialog.close();
+      await refresh();
+    }),
+  );
 }
 
 function clientRow({ Id, Kind, Name, Address, UsedAt }, path, refresh) {

@@ -99,7 +99,7 @@ record UsePictures(Page page, Stage stage) {
                 "rclone sync \"old:Team folder\" drive:marketing/archive",
                 "rclone check --download \"old:Team folder\" drive:marketing/archive"));
         pictures.put("administer-move-from-s3", () -> move("pictures",
-                "s3 provider=Other endpoint=$DRIVE/s3 env_auth=true",
+                "s3 provider=Other endpoint=$DRIVE env_auth=true",
                 "rclone sync --metadata old:pictures drive:pictures",
                 "rclone check --download old:pictures drive:pictures"));
     }

@@ -23,6 +23,7 @@ import apidrive.api.admin.drive.AccountAdminResource;
 import apidrive.api.admin.drive.AccountClientResource;
 import apidrive.api.admin.drive.AlertResource;
 import apidrive.api.admin.drive.DepartureResource;
+import apidrive.api.admin.drive.GivenKeyResource;
 import apidrive.api.admin.drive.LdapResource;
 import apidrive.api.admin.drive.MailResource;
 import apidrive.api.admin.drive.SecondFactorAdminResource;
@@ -35,6 +36,7 @@ import apidrive.api.files.SearchResource;
 import apidrive.chunk.BlockList;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
+import apidrive.common.config.S3Key;
 import apidrive.common.mail.Mailer;
 import apidrive.common.sql.Database;
 import apidrive.directory.base.identity.RecentSignIn;
@@ -227,13 +229,15 @@ final class AccessModule implements AutoCloseable {
                 new SecondFactorAdminResource(database, secondFactors(database)),
                 new MailResource(passwordMail(database), mailServers, new MailStatus(database)),
                 new ShareAdminResource(shares, new OldLinks(database)),
-                new AccountResource(authenticator, accounts, passwords, sessions, spaces),
+                new AccountResource(authenticator, accounts, passwords, sessions, spaces, config.protocols()),
                 new CredentialResource(authenticator, credentials, accessKeys(database),
                         new CredentialLimits(database), clock),
                 new GroupResource(authenticator, new Members(database)),
                 new DepartureResource(new Departures(database)),
                 new DeviceResource(authenticator, devices(database), new Clients(database)),
                 new AccountClientResource(new Clients(database)),
+                new GivenKeyResource(accounts, accessKeys(database), new CredentialLimits(database),
+                        config.protocols().s3Key().map(S3Key::id)),
                 new RecentSignInResource(authenticator, passwords, new RecentSignIn(database)),
                 new ReviewResource(authenticator, reviews, shares),
                 new UnfinishedUploadResource(authenticator, new Multiparts(directory, database), spaces),

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.api.files.FileDocuments;
+import apidrive.common.config.NodeConfig;
+import apidrive.common.config.ProtocolName;
 import apidrive.common.language.Language;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
@@ -41,14 +43,16 @@ public final class AccountResource {
     private final Passwords passwords;
     private final Sessions sessions;
     private final Spaces spaces;
+    private final NodeConfig.Protocols protocols;
 
     public AccountResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
-            Spaces spaces) {
+            Spaces spaces, NodeConfig.Protocols protocols) {
         this.authenticator = authenticator;
         this.accounts = accounts;
         this.passwords = passwords;
         this.sessions = sessions;
         this.spaces = spaces;
+        this.protocols = protocols;
     }
 
     @GET
@@ -60,7 +64,18 @@ public final class AccountResource {
         Account account = accounts.get(identity.name());
         return new Document().with("Name", identity.name()).with("DisplayName", account.displayName())
                 .with("Email", account.email().orElse(null)).with("HasPassword", account.hasPassword())
-                .with("IsAdministrator", identity.isAdministrator()).with("Spaces", usage);
+                .with("IsAdministrator", identity.isAdministrator()).with("Spaces", usage)
+                .with("S3Address", s3Address());
+    }
+
+    /** Returns how the address of S3 differs from that of the drive; null if this node serves no S3. */
+    private Document s3Address() {
+        if (protocols.open().contains(ProtocolName.S3)) {
+            return new Document();
+        }
+        return protocols.s3Domain().map(domain -> new Document().with("Host", domain))
+                .or(() -> protocols.ports().entrySet().stream().filter(one -> one.getValue().contains(ProtocolName.S3))
+                        .findFirst().map(one -> new Document().with("Port", one.getKey()))).orElse(null);
     }
 
     @GET

@@ -65,7 +65,7 @@ public final class CredentialResource {
         Fields fields = new Fields(body).only("Kind", "Name", "EndsAt", "Space", "Path", "Access");
         Credential.Kind kind = Credential.Kind.parse(fields.required("Kind")).filter(Credential.Kind::isToken)
                 .orElseThrow(() -> MALFORMED.because("Kind must be token, app-password or access-key"));
-        CredentialLimit limit = limit(fields, kind, owner(identity, request));
+        CredentialLimit limit = limit(fields, kind, limits, owner(identity, request));
         Credential.Draft draft = new Credential.Draft(identity.account(), kind, fields.required("Name"),
                 kind == Credential.Kind.TOKEN && !limit.isLimited(), fields.future("EndsAt", clock.instant()), limit);
         Audit.Actor actor = authenticator.actor(identity, request);
@@ -84,11 +84,12 @@ public final class CredentialResource {
         credentials.revoke(identity.account(), Fields.id(id), authenticator.actor(identity, request));
     }
 
-    private CredentialLimit limit(Fields fields, Credential.Kind kind, Caller owner) {
+    /** Reads the members Space, Path and Access of a new credential. Throws MALFORMED and FILE_NOT_FOUND. */
+    public static CredentialLimit limit(Fields fields, Credential.Kind kind, CredentialLimits limits, Caller owner) {
         String space = fields.text("Space").orElse(owner.name());
         if (kind == Credential.Kind.ACCESS_KEY && !limits.isMember(space, owner)) {
-            throw MALFORMED.because("an access key is for your own space or that of your group; for another space, "
-                    + "create an app password");
+            throw MALFORMED.because("an access key is for the space of its account, or of one of its groups; for "
+                    + "another space, create an app password");
         }
         Optional<String> path = fields.text("Path").or(() -> fields.text("Space").map(_ -> ""));
         return new CredentialLimit(path.map(text -> limits.require(FilePath.parse(space, text).asFolder(), owner)),
@@ -105,7 +106,7 @@ public final class CredentialResource {
         CredentialLimit limit = credential.identity().limit();
         return new Document().with("Id", credential.id().toString()).with("Kind", credential.kind().text())
                 .with("Name", credential.name()).with("IsDevice", credential.isDevice())
-                .with("CreatedAt", credential.createdAt())
+                .with("GivenId", credential.givenId().orElse(null)).with("CreatedAt", credential.createdAt())
                 .with("UsedAt", credential.usedAt().orElse(null)).with("EndsAt", credential.endsAt().orElse(null))
                 .with("Access", limit.access().text()).with("Space", limit.path().map(FilePath::space).orElse(null))
                 .with("Path", limit.path().map(FilePath::toString).orElse(null))

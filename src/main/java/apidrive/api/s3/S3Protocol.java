@@ -76,10 +76,10 @@ public final class S3Protocol implements Protocol {
         return ProtocolName.S3;
     }
 
-    /** Some clients list buckets without a slash after the endpoint. */
+    /** A signed request needs no claim. */
     @Override
     public boolean claims(String method, String path) {
-        return method.equals("GET") && path.equals("/s3");
+        return (method.equals("GET") || method.equals("HEAD")) && HEALTH.matcher(path).matches();
     }
 
     @Override

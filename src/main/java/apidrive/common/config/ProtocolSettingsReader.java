@@ -94,10 +94,9 @@ final class ProtocolSettingsReader {
     }
 
     private Optional<S3Key> s3Key() {
-        Optional<String> id = values.optionalText(Setting.S3_ACCESS_KEY, text -> text.matches("[\\w.@+=-]{3,128}"),
-                "must be 3 to 128 letters, digits, or characters of _.@+=-");
-        Optional<String> secret = values.optionalText(Setting.S3_SECRET_KEY, text -> text.matches("[!-~]{8,128}"),
-                "must be 8 to 128 printable ASCII characters, without spaces");
+        Optional<String> id = values.optionalText(Setting.S3_ACCESS_KEY, S3Key.ID.asMatchPredicate(), S3Key.ID_RULE);
+        Optional<String> secret =
+                values.optionalText(Setting.S3_SECRET_KEY, S3Key.SECRET.asMatchPredicate(), S3Key.SECRET_RULE);
         List<String> buckets = values.list(Setting.S3_BUCKETS);
         buckets.stream().filter(bucket -> !BucketName.isHostName(bucket))
                 .forEach(bucket -> values.addError(name(Setting.S3_BUCKETS) + ": " + bucket + ": " + BucketName.RULE));

@@ -1,5 +1,7 @@
 package apidrive.http.route;
 
+import static apidrive.common.problem.Problem.NOT_FOUND;
+
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Comparator;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import apidrive.common.config.NodeConfig;
@@ -28,8 +31,10 @@ import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** Routes each request to its protocol: by port, host name or path prefix, or to the first one that claims it. */
+/** Routes each request to its protocol: by port, host name, signature or path prefix, or by its claims. */
 public final class ProtocolFilter extends HttpFilter {
+    private static final Pattern FORM = Pattern.compile("(?i)multipart/form-data");
+
     /** A protocol, and the request path without its prefix. */
     private record Match(Protocol protocol, String path) {
     }
@@ -68,14 +73,21 @@ public final class ProtocolFilter extends HttpFilter {
     @Override
     protected void doFilter(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        if (authenticator.policy().isPrivate()) {
+        boolean isSigned = RouteTable.isSignedForS3(request);
+        if (isSigned || authenticator.policy().isPrivate()) {
             response.setHeader("Vary", "Origin, Authorization, Cookie");  // no cached answers for other clients
         }
+        if (isSigned) {  // an object can have the URL of one of our pages, and some caches ignore Vary (RFC 9213)
+            response.setHeader("CDN-Cache-Control", "no-store");
+        }
         Optional<Match> match = match(request);
-        if (match.isEmpty()) {
-            chain.doFilter(request, response);
-        } else {
+        if (match.isPresent()) {
             answer(match.get(), request, response);
+        } else if (isSigned) {
+            requestMetrics.answer(request, response,
+                    () -> ProblemAnswers.refusal(NOT_FOUND.because("this address does not serve S3"), request));
+        } else {
+            chain.doFilter(request, response);
         }
     }
 
@@ -103,9 +115,12 @@ public final class ProtocolFilter extends HttpFilter {
     private Optional<Match> match(HttpServletRequest request) {
         String path = RequestPath.of(request);
         ProtocolGroup dedicated = ports.getOrDefault(request.getLocalPort(), ofDomain(request));
-        return dedicated == null ? match(shared(), request.getMethod(), path).or(() -> fallbackMatch(request, path))
-                : match(dedicated, request.getMethod(), path)
-                        .or(() -> Optional.of(new Match(last(dedicated.protocols()), path)));
+        if (dedicated != null) {
+            return match(dedicated, request.getMethod(), path)
+                    .or(() -> Optional.of(new Match(last(dedicated.protocols()), path)));
+        }
+        return RouteTable.isSignedForS3(request) ? s3Match(path)
+                : match(shared(), request.getMethod(), path).or(() -> fallbackMatch(request, path));
     }
 
     /** Returns the protocols of the request's host name; null if it is not a dedicated one. */
@@ -133,8 +148,20 @@ public final class ProtocolFilter extends HttpFilter {
         return match.protocol().answer(request, match.path());
     }
 
+    private Optional<Match> s3Match(String path) {
+        return Optional.ofNullable(shared().byPrefix().get(ProtocolName.S3.system()))
+                .map(s3 -> new Match(last(s3), path));
+    }
+
+    /** The signature of an S3 form is in its body, so S3 gets the forms that no other route takes. */
     private Optional<Match> fallbackMatch(HttpServletRequest request, String path) {
-        return !RouteTable.find(path).equals(RouteTable.UNKNOWN) || wantsPage.test(request) ? Optional.empty()
+        if (!RouteTable.find(path).equals(RouteTable.UNKNOWN)) {
+            return Optional.empty();
+        }
+        if (request.getMethod().equals("POST") && FORM.matcher(String.valueOf(request.getContentType())).lookingAt()) {
+            return s3Match(path);
+        }
+        return wantsPage.test(request) ? Optional.empty()
                 : shared().protocols().stream()
                         .filter(protocol -> RouteTable.of(protocol.name()).has(Route.Flag.FALLBACK)).findFirst()
                         .map(protocol -> new Match(protocol, path));

@@ -1,8 +1,11 @@
 package apidrive.http.route;
 
+import static com.google.common.base.Strings.nullToEmpty;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,7 +21,8 @@ import jakarta.servlet.http.HttpServletRequest;
 
 /**
  * What each route of a node is. All filters ask this table, and a path without a row reaches no code. {@link Route}
- * explains the columns. The first row that covers a path applies; braces list several paths.
+ * explains the columns. The first row that covers a path applies; braces list several paths. A request that
+ * {@linkplain #isSignedForS3 is signed for S3} has the row of S3, whatever its path.
  */
 public final class RouteTable {
     private static final List<Route> ROWS = parse("""
@@ -107,6 +111,10 @@ public final class RouteTable {
             Collectors.toMap(name -> name, name -> ROWS.stream()
                     .filter(row -> row.path().equals("/" + name.system() + "/*")).findFirst().orElseThrow()));
 
+    private static final Pattern S3_HEADER = Pattern.compile("AWS(4-| )");
+    private static final Pattern S3_QUERY = Pattern.compile("(^|&)(X-Amz-Credential|AWSAccessKeyId)=");
+    private static final Pattern S3_PREFLIGHT = Pattern.compile("(?i)x-amz-date");
+
     private RouteTable() {
     }
 
@@ -120,18 +128,26 @@ public final class RouteTable {
         return PROTOCOLS.get(protocol);
     }
 
+    /** Whether a request has an S3 signature, valid or not, or is the CORS preflight of such a request. */
+    public static boolean isSignedForS3(HttpServletRequest request) {
+        return S3_HEADER.matcher(nullToEmpty(request.getHeader("Authorization"))).lookingAt()
+                || S3_QUERY.matcher(nullToEmpty(request.getQueryString())).find()
+                || request.getMethod().equals("OPTIONS")
+                && S3_PREFLIGHT.matcher(nullToEmpty(request.getHeader("Access-Control-Request-Headers"))).find();
+    }
+
     /**
-     * Returns the row of a request that no protocol gets. Handlers and pages use the decoded path, but JAX-RS matches
-     * the literal one. So a request reaches JAX-RS only if both paths have the same row.
+     * Returns the row of a request that no protocol claims. Handlers and pages use the decoded path, but JAX-RS
+     * matches the literal one. So a request reaches JAX-RS only if both paths have the same row.
      */
     public static Route of(HttpServletRequest request) {
-        Route route = find(RequestPath.of(request));
+        Route route = isSignedForS3(request) ? of(ProtocolName.S3) : find(RequestPath.of(request));
         return route.server() != Server.JAX_RS || route.equals(find(RequestPath.literal(request))) ? route : UNKNOWN;
     }
 
     /** Returns the row that both the decoded and the literal path have; {@link #UNKNOWN} if they differ. */
     public static Route ofBothPaths(HttpServletRequest request) {
-        Route route = find(RequestPath.of(request));
+        Route route = of(request);
         return route.equals(find(RequestPath.literal(request))) ? route : UNKNOWN;
     }
 

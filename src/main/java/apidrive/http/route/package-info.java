@@ -11,6 +11,9 @@
  * accept a base URL with a path; unclaimed requests there get that system's error. A port that the settings assign to
  * protocols serves nothing else, so a firewall can separate uploads from downloads, as with the original systems.
  *
+ * <p>S3 needs no prefix, because its signature identifies it: a signed request goes to S3 whatever its path, so a
+ * bucket may be called {@code api} or {@code dav}. The prefix {@code /s3} names no bucket, because it is too short.
+ *
  * <p>At the shared root, an unclaimed request that is not for a native route gets dtfc's error. Unless a protocol does
  * its own authentication, each request first passes the {@link apidrive.http.auth.Authenticator}; the protocol formats
  * any refusal.

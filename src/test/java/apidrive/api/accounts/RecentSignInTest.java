@@ -41,6 +41,7 @@ class RecentSignInTest {
             PUT    admin/accounts/bob                {"IsAdministrator":true}
             PUT    admin/accounts/bob                {"Email":"thief@example.org"}
             POST   admin/accounts/bob/password-link  {}
+            POST   admin/accounts/bob/access-keys    {"Name":"a","KeyId":"thief","Secret":"12345678"}
             POST   admin/accounts/bob/invitation     {"Email":"thief@example.org"}
             PUT    admin/second-factor               {"RequiredFor":"nobody"}
             DELETE admin/second-factor/bob           {}

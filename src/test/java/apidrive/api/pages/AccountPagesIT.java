@@ -9,12 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
+import apidrive.DocumentedCommands;
 import apidrive.api.s3.TestS3;
 import apidrive.api.sync.login.LoginFlow;
 import apidrive.app.TestNode;
@@ -30,6 +32,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -230,6 +233,30 @@ class AccountPagesIT extends OwnNodePageFixture {
 
             browser.await("a closed bucket", () -> TestClient.of(node).status("GET", "/s3/photos") == 403);
         }
+    }
+
+    /** Also runs the lines for {@code mc}, if it is installed. */
+    @Test
+    void the_lines_for_a_new_key_work_as_they_are_pasted(@TempDir Path folder) throws Exception {
+        String paul = register("paul");
+        call(paul, "PUT", "files/paul/holidays/a.txt", "text");
+        open("/account/#apps");
+        browser.type("name", "paul", Keys.TAB, PASSWORD, Keys.ENTER);
+        browser.click("New access key");
+        browser.type("name", "Laptop", Keys.ENTER);
+        browser.awaitText("paste these lines");
+        browser.clickOn("dialog details:nth-of-type(3) summary");
+        browser.assertFitsAndIsAccessible("account-new-key");
+
+        List<String> lines = browser.driver.findElements(By.cssSelector("dialog .commands span")).stream()
+                .map(line -> line.getDomProperty("textContent")).toList();
+        String out = DocumentedCommands.run(folder, """
+                exec 2>&1
+                unset "${!AWS_@}" "${!RESTIC_@}" "${!RCLONE_@}" "${!MC_@}"
+                export HOME=$PWD XDG_CONFIG_HOME=$PWD XDG_CACHE_HOME=$PWD RESTIC_PASSWORD=secret
+                command -v mc || mc() { :; }""", String.join("\n", lines));
+
+        assertThat(out).contains(" holidays\n", "-1 holidays", "created restic repository");
     }
 
     @Test

@@ -71,6 +71,11 @@ class CredentialPagesIT extends OwnNodePageFixture {
         browser.screenshot("admin-person");
         browser.click("Devices, keys and sessions");
         browser.awaitText("Nightly backup");
+        browser.click("Add an existing S3 key…");
+        dialogField("Name").sendKeys("Web shop", Keys.TAB, "shop", Keys.TAB, "from-minio");
+        browser.assertFitsAndIsAccessible("admin-given-key");
+        browser.click("Add key");
+        browser.awaitText("Web shop");
         browser.assertFitsAndIsAccessible("admin-clients");
 
         erase();

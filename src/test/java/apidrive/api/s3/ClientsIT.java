@@ -7,13 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Random;
 
 import apidrive.DocumentedCommands;
 import apidrive.app.TestNode;
 import apidrive.testing.OddNames;
-import apidrive.testing.Ports;
 import apidrive.testing.TestAccounts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Debian's S3 clients against a node, and rclone also over WebDAV. {@code ops/test/clients} runs the others. */
 class ClientsIT {
-    private static final int S3_PORT = Ports.next();
     private static final int LARGE_BYTES = 8_400_000;  // awscli uploads in parts from 8 MiB
 
     private static TestNode node;
@@ -34,7 +31,7 @@ class ClientsIT {
 
     @BeforeAll
     static void start() {
-        node = TestNode.start(Map.of("port-protocols", S3_PORT + "=s3"));
+        node = TestNode.start();
         s3 = TestS3.on(node, "ada");
     }
 
@@ -205,8 +202,7 @@ class ClientsIT {
     /** Returns the blocks of a page that use {@code program}, with the addresses of this test's node. */
     private static String documented(String page, String program) throws IOException {
         return String.join("", DocumentedCommands.blocks(page).stream().filter(one -> one.contains(program)).toList())
-                .replace("https://drive.example.org", node.uri("").toString())
-                .replace("https://s3.example.org", "http://127.0.0.1:" + S3_PORT);
+                .replace("https://drive.example.org", node.uri("").toString());
     }
 
     /** Runs commands without the user's settings, and returns their output and errors. */
@@ -219,6 +215,7 @@ class ClientsIT {
                 export AWS_EC2_METADATA_DISABLED=true AWS_MAX_ATTEMPTS=1 AWS_DEFAULT_REGION=us-east-1
                 export AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s
                 node=%s s3_host=127.0.0.1:%d"""
-                .formatted(s3.key().accessKeyId(), s3.key().secretAccessKey(), node.uri(""), S3_PORT), commands);
+                .formatted(s3.key().accessKeyId(), s3.key().secretAccessKey(), node.uri(""),
+                        node.uri("").getPort()), commands);
     }
 }

@@ -242,8 +242,39 @@ class SignaturesTest {
         assertThat(send(signed.replace("prefix=a&prefix=b", "prefix=b&prefix=a"))).contains("SignatureDoesNotMatch");
     }
 
+    @ParameterizedTest
+    @CsvSource({"api, admin/accounts", "api, peer/ping", "admin, index.html", "dav, alice/a", "remote.php, dav/a",
+        "lib, site.js", "health, live", "metrics, a", "sos, a", "plain, a"})
+    void a_signed_request_goes_to_s3_whatever_its_path(String bucket, String key) throws IOException {
+        String path = "/" + bucket + "/" + key;
+        assertThat(new Call("PUT", "/" + bucket).send()).contains("x-amz-request-id").doesNotContain("<Error>");
+        assertThat(new Call("PUT", path).with("Content-Type", "text/html").body("<p>", "").send()).contains("200 OK");
+        String url = new Call("GET", path).presignedForAnHour().sign().split(" ")[1];
+
+        assertThat(s3.person().read(FILES + "alice" + path)).isEqualTo("<p>");
+        assertThat(new Call("GET", path + "?response-content-type=text/javascript").presignedForAnHour().send())
+                .contains("CDN-Cache-Control: no-store", "Vary: Origin, Authorization").endsWith("<p>");
+        assertThat(new Call("GET", path + "?response-content-type=text/javascript").with("Sec-Fetch-Dest", "script")
+                .send()).contains("Content-Type: text/plain");
+        assertThat(new Call("GET", path).presignedForAnHour().send()).contains("Content-Security-Policy: sandbox");
+        TestClient page = TestClient.of(node).with("Origin", "https://app.test")
+                .with("Access-Control-Request-Method", "PUT");
+        page.call("OPTIONS", url, new byte[0]).is(200);
+        page.with("Access-Control-Request-Headers", "authorization,x-amz-date").call("OPTIONS", path, new byte[0])
+                .is(200);
+    }
+
+    @Test
+    void buckets_are_listed_and_forms_are_stored_at_the_address_of_the_drive() throws IOException {
+        assertThat(new Call("GET", "/").send()).contains("<Name>box</Name>");
+        TestClient.of(node).with("Content-Type", "multipart/form-data; boundary=border")
+                .post("/box", form(600, "at the root").replace("a.txt", "root.txt")).is(204);
+        assertThat(stored("in/root.txt")).isEqualTo("at the root");
+    }
+
     @Test
     void answers_the_health_checks_of_minio() {
+        TestClient.of(node).get("/minio/health/cluster").is(200);
         assertThat(List.of("live", "ready", "other"))
                 .map(name -> TestClient.of(node).status("GET", "/s3/minio/health/" + name))
                 .containsExactly(200, 200, 403);

@@ -4,6 +4,7 @@ import static apidrive.testing.TestFiles.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 
 import apidrive.app.TestNode;
@@ -46,6 +47,13 @@ class PortsTest {
         assertThat(TestClient.of(uri(BLOB, "/sos/blob/" + ID)).get("").bytes())
                 .as("the path prefix works on this port too").isEqualTo(DATA);
         assertThat(call(BLOB, "GET", "/blobs").text()).isEqualTo("[\"" + ID + "\"]");
+    }
+
+    @Test
+    void a_signature_reaches_neither_s3_that_is_off_nor_another_route() {
+        TestClient signed = TestClient.of(node).with("Authorization", "AWS key:signature");
+
+        assertThat(List.of("/", "/metrics", "/admin/", "/s3/a")).allMatch(path -> signed.status("GET", path) == 404);
     }
 
     @ParameterizedTest

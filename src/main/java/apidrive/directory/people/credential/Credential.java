@@ -17,9 +17,10 @@ import apidrive.directory.base.right.CredentialLimit;
  * @param identity the client that it authenticates
  * @param usedAt   last use, to the minute; empty if never used
  * @param endsAt   empty if it works until it is revoked
+ * @param givenId  what S3 signatures name in place of {@code id}, if an administrator chose it
  */
 public record Credential(UUID id, Kind kind, String name, boolean isDevice, Identity identity, Instant createdAt,
-        Optional<Instant> usedAt, Optional<Instant> endsAt) {
+        Optional<Instant> usedAt, Optional<Instant> endsAt, Optional<String> givenId) {
     /** The name of a link that belongs to the e-mail address of its account. Other links have the account's name. */
     public static final String MAILED_LINK = "sent by e-mail";
     /** The id of the access key from the settings of the nodes. No client can read its secret. */

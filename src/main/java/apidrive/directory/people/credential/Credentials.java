@@ -39,14 +39,14 @@ public final class Credentials {
             INSERT INTO directory.credential (id, account, kind, name, hash, administers, ends_at,
                                               access, folder_space, folder_path, folder_entry)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?::bigint) ON CONFLICT (id) DO NOTHING""";
-    private static final String SELECT = """
+    static final String SELECT = """
             SELECT id, kind, credential.name, account.name AS holder, account, credential.created_at,
                    administers AND is_administrator IS NOT FALSE AND kind <> 'backup-token' AS acts_as_administrator,
                    used_at, ends_at, hash, encrypted_secret, access, folder_space, folder_path, folder_entry,
                    (SELECT COALESCE(maker.name, 'a former administrator')
                       FROM directory.origin LEFT JOIN directory.account AS maker USING (account)
                      WHERE credential.account IS NULL AND token = id AND origin.account IS NOT NULL) AS maker,
-                   is_device, %s, %s
+                   is_device, given_id, %s, %s
               FROM directory.credential LEFT JOIN directory.account USING (account)
              WHERE kind <> 'password' AND is_disabled IS NOT TRUE AND is_paused IS NOT TRUE AND %s
             """.formatted(LastUse.COLUMN, FormerNames.COLUMN, AccessCheck.IS_IN_FORCE);
@@ -121,6 +121,11 @@ public final class Credentials {
     public static void requireRoom(Connection connection, UUID session, UUID account) throws SQLException {
         DirectoryRoom.read(connection).requireNotExhausted();
         lockSession(connection, session);
+        requireRoom(connection, account);
+    }
+
+    /** Throws FORBIDDEN if the account has too many credentials. */
+    static void requireRoom(Connection connection, UUID account) throws SQLException {
         if (Sql.rows(connection, OF_ACCOUNT, _ -> true, account).size() >= MAX_PER_ACCOUNT) {
             throw FORBIDDEN.because("you have " + MAX_PER_ACCOUNT + " tokens, app passwords and keys; delete some")
                     .withReason("too-many", MAX_PER_ACCOUNT);
@@ -203,7 +208,8 @@ public final class Credentials {
                 Optional.empty(), Optional.of(id), CredentialLimits.read(row), FormerNames.read(row));
         return new Credential(id, Credential.Kind.parse(row.getString("kind")).orElseThrow(), row.getString("name"),
                 row.getBoolean("is_device"), identity, Instants.instant(row, "created_at"),
-                Instants.nullable(row, "used_at"), Instants.nullable(row, "ends_at"));
+                Instants.nullable(row, "used_at"), Instants.nullable(row, "ends_at"),
+                Optional.ofNullable(row.getString("given_id")));
     }
 
     /** Returns the name of a token of the drive in logs, such as: ada's token "backup". No account can have it. */
