@@ -42,7 +42,8 @@ export function s3Programs(endpoint, { User: id, Secret: secret }, folder) {
 
 function program(name, lines) {
   const copy = ({ currentTarget }) => copyWithFeedback(currentTarget, lines.join('\n'));
-  return el('details', { name: 'program' }, el('summary', { translate: 'no' }, name),
+  const toggle = ({ target }) => target.open && target.scrollIntoView({ block: 'nearest' });
+  return el('details', { name: 'program', toggle }, el('summary', { translate: 'no' }, name),
     el('div', { class: 'stack' }, el('pre', { class: 'commands' }, lines.map((line) => el('span', {}, line))),
       el('div', { class: 'buttons' }, button(t('Copy commands'), copy, '', name))));
 }
