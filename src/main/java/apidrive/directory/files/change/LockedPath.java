@@ -7,17 +7,13 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 import apidrive.common.sql.Sql;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
-import apidrive.directory.base.right.Rights;
-import apidrive.directory.files.lookup.BucketGrants;
 import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.lookup.PathLookup.Request;
@@ -39,13 +35,22 @@ import apidrive.directory.files.version.FileVersion;
 public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule encryption,
         boolean isManager, boolean leavesNoHistory, boolean hasOlderVersions, boolean hasAcl, boolean wasRenamed,
         MountRule mounts) {
+    /** The transactions that last wrote the rows of a file and of its current version. */
+    private static final String WRITERS = """
+            SELECT ARRAY[entry.xmin, version.xmin]::text
+              FROM directory.entry JOIN directory.version USING (space, entry, version)
+             WHERE entry = last AND space = found.space AND file_version IS NOT NULL""";
+    /**
+     * A statement does not see what was committed after it began, except in the rows that it locks (PostgreSQL manual,
+     * "Read Committed Isolation Level"). So the lookup is outdated if the locked rows differ from the seen ones. File
+     * locks and ACLs need no such check, because setting one takes the exclusive lock of the space.
+     */
     private static final String LOCK = """
             SELECT %s, owner.*,
                    ARRAY(SELECT nextval('directory.entry_entry_seq') FROM unnest(missing_keys)) AS new_entries,
                    is_from_s3 AND versioning IS NULL AND NOT s3_history AND NOT was_moved
                        AND (is_manager OR is_member IS NOT TRUE) AS leaves_no_history,
-                   (SELECT true FROM directory.entry WHERE entry = last AND space = found.space
-                       AND file_version IS NOT NULL FOR UPDATE),
+                   (%s FOR UPDATE OF entry FOR NO KEY UPDATE OF version) IS DISTINCT FROM (%s) AS is_outdated,
                    (SELECT true FROM directory.version WHERE entry = last AND space = found.space
                        AND version < file_version LIMIT 1) AS has_older_versions,
                    (SELECT true FROM directory.object_acl WHERE space = found.space AND bucket = entries[2]
@@ -59,23 +64,23 @@ public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule 
                                         'account ' || account = ANY (own_subjects) AS is_member,
                                         'manager ' || account = ANY (own_subjects) AS is_manager
                                    FROM directory.space WHERE space = found.space LIMIT 1) AS owner ON true"""
-            .formatted(PathState.COLUMNS, MountRule.COLUMNS, PathState.FROM);
+            .formatted(PathState.COLUMNS, WRITERS, WRITERS, MountRule.COLUMNS, PathState.FROM);
 
-    /** Looks up paths and locks their files, with one statement if there is no file, and otherwise with two. */
+    /** Looks up paths and locks their files, with one statement unless a file changes meanwhile. */
     static Map<Request, LockedPath> lock(Connection connection, Collection<Request> requests, Instant now)
             throws SQLException {
         List<Request> sorted =  // one order avoids deadlocks
                 requests.stream().sorted(Comparator.comparing(request -> request.path().toString())).toList();
         String json = PathLookup.json(sorted);
-        Set<Long> locked = new HashSet<>();
         Map<Request, LockedPath> paths = new HashMap<>();
-        do {  // a statement does not see what was committed while it waited for a lock
-            Sql.each(connection, LOCK, row -> {
+        List<Boolean> areOutdated;
+        do {
+            areOutdated = Sql.rows(connection, LOCK, row -> {
                 Request request = sorted.get(row.getInt("number") - 1);
                 paths.put(request, read(PathState.read(connection, row, sorted), row, request.caller()));
+                return row.getBoolean("is_outdated");
             }, now.minus(Renames.MAX_PAUSE), json);
-        } while (locked.addAll(paths.values().stream().filter(LockedPath::isChangeableFile)
-                .map(path -> path.found().last()).toList()));
+        } while (areOutdated.contains(true));
         return paths;
     }
 
@@ -85,12 +90,6 @@ public record LockedPath(PathState state, List<Long> newEntries, EncryptionRule 
                 row.getBoolean("is_manager") && !caller.limit().isLimited(), row.getBoolean("leaves_no_history"),
                 row.getBoolean("has_older_versions"), row.getBoolean("has_acl"), row.getBoolean("was_renamed"),
                 MountRule.read(row));
-    }
-
-    /** A caller without any right is refused after one statement, so the time does not reveal that a file exists. */
-    private boolean isChangeableFile() {
-        return version().isPresent()
-                && !(found().rights().equals(Rights.NONE) && found().grants().equals(BucketGrants.NONE));
     }
 
     public Found found() {

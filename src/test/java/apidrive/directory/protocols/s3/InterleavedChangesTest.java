@@ -4,6 +4,7 @@ import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.directory.files.version.Precondition.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.sql.Connection;
 import java.time.InstantSource;
@@ -11,6 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -18,11 +20,15 @@ import java.util.function.Consumer;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.NodeId;
 import apidrive.directory.RowsOnly;
+import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Right;
 import apidrive.directory.base.right.Rights;
 import apidrive.directory.base.right.Subjects;
 import apidrive.directory.features.share.Shares;
+import apidrive.directory.files.change.Action;
 import apidrive.directory.files.change.Directory;
+import apidrive.directory.files.version.FileStat;
+import apidrive.directory.files.version.WrittenVersion;
 import com.google.common.reflect.Reflection;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,6 +86,37 @@ class InterleavedChangesTest extends RowsOnly {
         delete(deleting, "key", Optional.empty());
 
         assertThat(unlocked.get()).isEmpty();
+    }
+
+    @Test
+    void a_write_that_waited_sees_that_only_the_version_has_changed() {
+        put(ada, "ada/file", 1);
+        FileStat executable = new FileStat(Optional.empty(), Optional.of(true));
+
+        assertThat(writeDuring(change -> change.touch(change.lockForAnnotation(path("ada/file"), NONE), executable))
+                .version().isExecutable()).isTrue();
+    }
+
+    @Test
+    void a_write_that_waited_creates_the_file_that_was_moved_away_meanwhile() {
+        put(ada, "ada/file", 1);
+
+        assertThat(writeDuring(change -> change.move(change.lock(path("ada/file")).found().last(),
+                change.folder(path("ada/")), "moved")).isNew()).isTrue();
+
+        assertThat(sizes(ada, "ada/moved")).containsExactly(1L);
+    }
+
+    /** Writes 3 bytes to {@code ada/file}. The other change commits as soon as this write waits for it. */
+    private WrittenVersion writeDuring(Directory.Step other) {
+        FilePath file = path("ada/file");
+        return directory.change(Action.WRITE, file, ada, change -> {
+            other.on(change);
+            CompletableFuture<WrittenVersion> write = CompletableFuture.supplyAsync(() -> directory.change(
+                    Action.WRITE, file, ada, own -> Directory.put(own, file, NONE, draft(3, Optional.empty()))));
+            await().until(() -> database.lockWaiters() > 0);
+            return write;
+        }).join();
     }
 
     /** Returns a directory that runs the next of {@code others} after each statement that contains {@code sql}. */
