@@ -2,6 +2,7 @@ package apidrive.object;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -10,9 +11,11 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.function.UnaryOperator;
 import javax.crypto.Cipher;
+import javax.crypto.ShortBufferException;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
+import apidrive.common.wire.BulkInput;
 import apidrive.common.wire.Digest;
 import com.google.common.hash.Hashing;
 
@@ -26,6 +29,7 @@ public final class ContentKey {
 
     private static final String CIPHER = "AES/CTR/NoPadding";
     private static final int BLOCK = 16;
+    private static final int READ_BYTES = 16 * 1024;  // stays in the processor's first cache
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final byte[] bytes;
@@ -71,7 +75,19 @@ public final class ContentKey {
 
     /** Encrypts a stream that begins at {@code offset} in the content. */
     public InputStream encrypt(InputStream in, long offset) {
-        return BlockStream.map(in, cipher(offset)::update);
+        Cipher cipher = cipher(offset);
+        byte[] plain = new byte[READ_BYTES];  // the cipher would copy bytes that it must overwrite
+        return new BulkInput() {
+            @Override
+            protected int readSome(byte[] into, int at, int length) throws IOException {
+                int count = in.read(plain, 0, Math.min(length, plain.length));
+                try {
+                    return count <= 0 ? count : cipher.update(plain, 0, count, into, at);
+                } catch (ShortBufferException e) {
+                    throw new IllegalArgumentException("the array has no room for " + length + " bytes", e);
+                }
+            }
+        };
     }
 
     /** Encrypts a whole content. */

@@ -1,5 +1,6 @@
 package apidrive.chunk.postgres;
 
+import java.nio.ByteBuffer;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -18,6 +19,7 @@ import apidrive.chunk.Put;
 import apidrive.common.sql.Sql;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.NodeId;
+import org.postgresql.util.ByteStreamWriter;
 
 /** Inserts new chunks within a transaction: their metadata, pins and bytes, and hints for nodes that lack a copy. */
 record ChunkInserter(Connection connection, Lease.Term term) {
@@ -122,7 +124,8 @@ record ChunkInserter(Connection connection, Lease.Term term) {
         try (PreparedStatement statement =
                 connection.prepareStatement(INSERT_BYTES.formatted(ExpiryPartitions.table(partition)))) {
             for (PreparedPut prepared : batch) {
-                Sql.bind(statement, prepared.id().uuid(), partition, prepared.chunk().data());
+                Sql.bind(statement, prepared.id().uuid(), partition,
+                        ByteStreamWriter.of(ByteBuffer.wrap(prepared.chunk().data())));  // an array would be copied
                 statement.addBatch();
             }
             statement.executeBatch();
