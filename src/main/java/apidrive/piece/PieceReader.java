@@ -20,6 +20,7 @@ import apidrive.directory.features.store.PieceSet;
 import apidrive.directory.features.store.PieceSets;
 import apidrive.directory.features.store.Pieces;
 import apidrive.directory.files.version.FileVersion;
+import apidrive.directory.files.version.PrivateContent;
 import apidrive.object.read.MovedObjects;
 import apidrive.object.read.RangeReader;
 import apidrive.object.read.StoredBytes;
@@ -55,12 +56,13 @@ public final class PieceReader {
 
     /** Finds the bytes of a private version that are inline or in pieces. Opening them throws CHUNK_BLOCKED. */
     public MovedObjects of(String space, FileVersion version) {
-        if (version.inline().isEmpty()) {
+        PrivateContent content = version.encrypted().orElseThrow();
+        if (content.mayHaveMoved() || content.multipartTag().isPresent()) {  // the last part may be read hours later
             return of(space, version.content());
         }
         return root -> {
             requireNotBlocked(root);
-            return version.inline().get().open(root);
+            return content.inline().flatMap(bytes -> bytes.open(root));
         };
     }
 

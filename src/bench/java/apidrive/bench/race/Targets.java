@@ -17,12 +17,14 @@ final class Targets {
     }
 
     static final List<Target> ONE_NODE = List.of(
-            new Target("PUT 4 KiB", Minio.NAME, 1.3),
-            new Target("GET 4 KiB", Minio.NAME, 0.75),
+            new Target("PUT 4 KiB", Minio.NAME, 1),
+            new Target("GET 4 KiB", Minio.NAME, 1),
             new Target("HEAD 4 KiB", Minio.NAME, 0.75),
-            new Target("DELETE 4 KiB", Minio.NAME, 1),
+            new Target("DELETE 4 KiB", Minio.NAME, 0.7),
+            new Target("PUT 64 KiB", Minio.NAME, 0.7),
+            new Target("GET 64 KiB", Minio.NAME, 0.7),
             new Target("list 1,000 keys, 1 client", Minio.NAME, 3),
-            new Target(RcloneCopy.NAME, Minio.NAME, 1),
+            new Target(RcloneCopy.NAME, Minio.NAME, 0.7),
             new Target("PUT 256 MiB", ApiDrive.NAME, "PUT 256 MiB, PostgreSQL alone", 0.85),
             new Target("GET 256 MiB", ApiDrive.NAME, "GET 256 MiB, PostgreSQL alone", 0.85));
     static final List<Target> NETWORK = List.of(

@@ -31,7 +31,7 @@ public final class Hosts {
      */
     public static boolean isCanonical(String host) {
         if (!host.contains(":")) {
-            return !NUMERIC.matcher(host).matches() || IPV4.matcher(host).matches();
+            return IPV4.matcher(host).matches() || !NUMERIC.matcher(host).matches();
         }
         String ipv6 = ZONE_AND_BRACKET.matcher(host).replaceFirst("");
         return !ipv6.contains(".") || IPV4.matcher(ipv6.substring(ipv6.lastIndexOf(':') + 1)).matches();

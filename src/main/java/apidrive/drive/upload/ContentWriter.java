@@ -143,7 +143,7 @@ public record ContentWriter(Services services, Caller caller, WriteConcern write
                         direct.add(leaf);
                     });
             PrivateContent content = new PrivateContent(encoding, hasher.md5(), Optional.empty(),
-                    Optional.of(services.direct().finish(direct, object)));
+                    Optional.of(services.direct().finish(direct, object)), true);
             return new StoredUpload(new VersionDraft(services.directory().newPin(), object, Optional.of(content),
                     upload.metadata(), upload.stat()), Optional.empty());
         }

@@ -22,8 +22,8 @@ import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 
 /**
- * Prefetches leaves in order, with two groups in flight at a time. The first group is a single leaf, to minimise the
- * time to first byte. Later groups are as large as allowed, because each costs a round trip to peers.
+ * Prefetches leaves in order, with two groups in flight at a time. Groups are as large as allowed, because each costs
+ * a round trip to the database or to peers.
  */
 public final class ReadAhead implements AutoCloseable {
     private static final int GROUPS = 2;
@@ -39,10 +39,9 @@ public final class ReadAhead implements AutoCloseable {
     private final RetryingReader reader;
     private final Iterator<Leaf> leaves;
     private final Executor executor;
-    private final int maxGroupSize;
+    private final int groupSize;
     private final Deque<Group> groups = new ArrayDeque<>();
     private final Deque<Fetched> ready = new ArrayDeque<>();
-    private int groupSize = 1;
     private volatile boolean isClosed;
 
     /** {@code executor} prefetches up to {@code max} leaves, and always at least one. */
@@ -50,7 +49,7 @@ public final class ReadAhead implements AutoCloseable {
         this.reader = new RetryingReader(chunks, () -> !isClosed);
         this.leaves = leaves;
         this.executor = executor;
-        this.maxGroupSize = Math.clamp(max / GROUPS, 1, ChunkStore.MAX_GET);
+        this.groupSize = Math.clamp(max / GROUPS, 1, ChunkStore.MAX_GET);
     }
 
     /** Waits until the next leaf is in memory; does nothing after the last one. Throws like {@link #next}. */
@@ -87,7 +86,6 @@ public final class ReadAhead implements AutoCloseable {
                 executor.execute(fetching);  // the first group is fetched on the reader's thread
             }
             groups.add(new Group(group, fetching));
-            groupSize = maxGroupSize;
         }
     }
 

@@ -91,9 +91,6 @@ public final class ObjectChunker {
             add(Arrays.copyOf(leaf, filled));
             filled = 0;
         }
-        if (tree.bytes() > Chunk.MAX_BYTES) {
-            sink.drain();
-        }
         return finish(null, tree.bytes(), label, hashes);
     }
 
@@ -102,7 +99,11 @@ public final class ObjectChunker {
         ObjectDigests digests = hashes.get();
         Chunk root = only == null ? Chunk.of(tree.root(digests)) : only;
         StoredObject object = new StoredObject(root.digest(), size, digests, label);
-        sink.put(root, digests.equals(ObjectDigests.NONE) ? Optional.empty() : Optional.of(object));
+        Optional<StoredObject> findable = Optional.of(object).filter(_ -> !digests.equals(ObjectDigests.NONE));
+        if (findable.isPresent() && size > Chunk.MAX_BYTES) {
+            sink.drain();  // others must not find the object before all of it is there
+        }
+        sink.put(root, findable);
         sink.drain();
         return object;
     }

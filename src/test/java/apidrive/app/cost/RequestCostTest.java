@@ -28,20 +28,20 @@ class RequestCostTest {
             S3 PUT              |    4 |          7 |           8 |       1 |           4
             S3 PUT              |   16 |         12 |          12 |       2 |           4
             S3 PUT              |   64 |          8 |           9 |       1 |           4
-            S3 PUT              | 3072 |         15 |          16 |       1 |           4
-            S3 overwrite        |    4 |         10 |          11 |       1 |           4
+            S3 PUT              | 3072 |         11 |          12 |       1 |           4
+            S3 overwrite        |    4 |          9 |          10 |       1 |           4
             S3 upload part      | 1024 |         19 |          20 |       1 |           4
-            S3 complete upload  | 1024 |         29 |          30 |       1 |           0
-            S3 DELETE           |    4 |         10 |          11 |       1 |           0
+            S3 complete upload  | 1024 |         25 |          26 |       1 |           0
+            S3 DELETE           |    4 |          9 |          10 |       1 |           0
             WebDAV PUT          |    4 |         11 |          12 |       1 |           3
-            WebDAV DELETE       |    4 |         10 |          11 |       1 |           0
+            WebDAV DELETE       |    4 |          9 |          10 |       1 |           0
             native PUT          |    4 |          8 |           9 |       1 |           3
             native PUT, quota   |    4 |          9 |          10 |       1 |           3
-            native DELETE       |    4 |          9 |          10 |       1 |           0
+            native DELETE       |    4 |          8 |           9 |       1 |           0
 
             S3 GET              |    4 |          1 |           1 |       0 |           1
-            S3 GET              |   16 |          4 |           4 |       0 |           1
-            S3 GET              | 3072 |          2 |           2 |       0 |           1
+            S3 GET              |   16 |          3 |           3 |       0 |           1
+            S3 GET              | 3072 |          1 |           1 |       0 |           1
             S3 HEAD             |    4 |          1 |           1 |       0 |           0
             S3 list folder      |   16 |          6 |           6 |       0 |           0
             S3 list bucket      |   16 |          5 |           5 |       0 |           0

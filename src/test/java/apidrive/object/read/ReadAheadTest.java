@@ -34,13 +34,13 @@ class ReadAheadTest {
     private final ReadAhead leaves = new ReadAhead(this::retrieve, all(), MAX_AHEAD, scheduled::add);
 
     @Test
-    void the_reader_fetches_one_leaf_and_schedules_the_next_batches() {
+    void the_reader_fetches_one_batch_and_schedules_the_next_ones() {
         leaves.await();
 
-        assertThat(fetched).containsExactly(1);
+        assertThat(fetched).containsExactly(MAX_AHEAD / 2);
         assertThat(scheduled).hasSize(2);
         scheduled.forEach(Runnable::run);
-        assertThat(fetched).containsExactly(1, MAX_AHEAD / 2, MAX_AHEAD / 2);
+        assertThat(fetched).containsExactly(MAX_AHEAD / 2, MAX_AHEAD / 2, MAX_AHEAD / 2);
     }
 
     @Test
@@ -54,7 +54,7 @@ class ReadAheadTest {
 
         assertThat(leaves.next()).isNull();
         scheduled.forEach(Runnable::run);
-        assertThat(fetched).as("none is fetched twice").containsExactlyInAnyOrder(1, 8, 8, 8, 8, 7);
+        assertThat(fetched).as("none is fetched twice").containsExactly(8, 8, 8, 8, 8);
     }
 
     @Test
@@ -63,7 +63,7 @@ class ReadAheadTest {
         refusal = Problem.CHUNK_DAMAGED;
         scheduled.remove().run();
 
-        assertThat(leaves.next().data()).isEqualTo(chunks.get(0).data());
+        chunks.subList(0, MAX_AHEAD / 2).forEach(chunk -> assertThat(leaves.next().data()).isEqualTo(chunk.data()));
         assertThatThrownBy(leaves::next).hasMessageContaining("do not match their digest");
     }
 
@@ -75,7 +75,7 @@ class ReadAheadTest {
         }, all(), MAX_AHEAD, scheduled::add);
 
         assertThat(delayed.next().data()).isEqualTo(chunks.get(0).data());
-        assertThat(fetched).containsExactly(1, 1, 1);
+        assertThat(fetched).containsExactly(8, 8, 8);
     }
 
     @Test
@@ -94,7 +94,7 @@ class ReadAheadTest {
         leaves.close();
         scheduled.forEach(Runnable::run);
 
-        assertThat(fetched).containsExactly(1);
+        assertThat(fetched).containsExactly(MAX_AHEAD / 2);
     }
 
     private Map<ChunkId, GetResult> retrieve(Collection<ChunkId> ids) {

@@ -107,7 +107,7 @@ public final class Directory {
      */
     public long requirePut(FilePath path, Caller caller, Precondition condition) {
         requireFile(path);
-        return database.inSnapshot(connection -> {
+        return database.autocommit(connection -> {
             EncryptionRule.check(connection, path, caller);
             PathState file = PathState.find(connection, path, caller);
             Found found = file.found();
@@ -118,7 +118,9 @@ public final class Directory {
                 found.require(Right.ADD);
                 condition.require(Optional.empty());
             }
-            LockRows.requireWritable(connection, found.space(), found.isVisible() ? path : path.parent(), caller);
+            if (file.hasLocks()) {
+                LockRows.requireWritable(connection, found.space(), found.isVisible() ? path : path.parent(), caller);
+            }
             transactions.requireRoom(Action.WRITE, caller);
             return found.rights().has(Right.SEE) && !caller.isLink() ? RemainingQuota.forFile(connection, file)
                     : RemainingQuota.bound(connection, path.space());

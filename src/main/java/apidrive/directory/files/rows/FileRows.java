@@ -42,6 +42,9 @@ import apidrive.object.read.InlineBytes;
 
 /** Reads and changes rows of {@code version} and {@code content}. The calling method owns the transaction. */
 public final class FileRows {
+    private static final String MAY_HAVE_MOVED =
+            "(SELECT true FROM directory.piece_set WHERE piece_set.content = content.content LIMIT 1)";
+
     /**
      * The columns that {@link #version} reads, for a query on
      * {@code directory.version JOIN directory.content USING (space, content)}.
@@ -50,10 +53,12 @@ public final class FileRows {
             version.version AS file_version, root, size, sha1, sha256, sha512, media_type, metadata::text,
             mtime, btime, executable, lock_mode, retain_until, legal_hold,
             version.stored_at AS file_stored_at, content, aes_key, deflated, md5, headers::text, multipart_tag,
-            version.space AS file_space, version.entry AS file_entry, inline""";
+            version.space AS file_space, version.entry AS file_entry, inline, %s AS may_have_moved"""
+            .formatted(MAY_HAVE_MOVED);
 
-    /** The {@link #COLUMNS} for lists: no inline bytes, no metadata, and only two of the headers. */
+    /** The {@link #COLUMNS} for lists: no inline bytes, pieces or metadata, and only two of the headers. */
     public static final String LISTED_COLUMNS = COLUMNS.replace("metadata::text", "'{}' AS metadata")
+            .replace(MAY_HAVE_MOVED, "true")
             .replace("inline", "NULL::bytea AS inline").replace("headers::text", """
                     jsonb_strip_nulls(jsonb_build_object('Content-Encoding', headers -> 'Content-Encoding',
                         'x-amz-storage-class', headers -> 'x-amz-storage-class'))::text AS headers""");
@@ -176,7 +181,8 @@ public final class FileRows {
                 : new ContentEncoding(new ContentKey(key), row.getBoolean("deflated"));
         byte[] md5 = row.getBytes("md5");
         return Optional.of(new PrivateContent(encoding, multipartTag.orElseGet(() -> HexFormat.of().formatHex(md5)),
-                Optional.ofNullable(row.getBytes("inline")).map(InlineBytes::new)));
+                Optional.ofNullable(row.getBytes("inline")).map(InlineBytes::new), Optional.empty(),
+                row.getBoolean("may_have_moved")));
     }
 
     /** Returns one version of a file, which has this name; empty if there is none. */

@@ -24,7 +24,6 @@ import apidrive.directory.files.change.FileWrite;
 import apidrive.directory.files.change.LockedPath;
 import apidrive.directory.files.log.EntryPath;
 import apidrive.directory.files.lookup.Bucket;
-import apidrive.directory.files.lookup.FileLookup;
 import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.lookup.PathState;
@@ -92,20 +91,21 @@ public final class Keys {
     /** Runs the checks of {@link #put} before the client sends the bytes; returns how many bytes may fit. */
     public long requirePut(ObjectKey key, Caller caller, ObjectLock lock, Precondition condition) {
         key.requireLength();
-        return database.inSnapshot(connection -> {
-            Found found = PathLookup.find(connection, key.path(), caller);
-            Bucket bucket = Bucket.require(connection, found, found.rightToWrite());
+        PathState file = lookups.find(key.path(), caller);
+        Found found = file.found();
+        Bucket bucket = file.requireBucket(found.rightToWrite());
+        return database.autocommit(connection -> {
             VersionLocks.requireAllowed(connection, bucket, key, caller, lock, directory.now());
-            Optional<FileVersion> current =
-                    found.exists() ? Optional.of(FileLookup.current(connection, found)) : Optional.empty();
-            condition.require(current);
-            LockRows.requireWritable(connection, found.space(), found.exists() ? found.path() : found.path().parent(),
-                    caller);
+            condition.require(file.version());
+            if (file.hasLocks()) {
+                LockRows.requireWritable(connection, found.space(),
+                        found.exists() ? found.path() : found.path().parent(), caller);
+            }
             if (caller.isGuest()) {
                 return RemainingQuota.bound(connection, key.space());  // an early refusal would reveal the used bytes
             }
             long freed = bucket.versioning() == Bucket.Versioning.ENABLED ? 0
-                    : current.map(file -> file.object().size()).orElse(0L);
+                    : file.version().map(current -> current.object().size()).orElse(0L);
             return RemainingQuota.of(connection, key.space(), freed);
         });
     }
