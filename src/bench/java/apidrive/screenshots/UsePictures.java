@@ -87,6 +87,13 @@ record UsePictures(Page page, Stage stage) {
             return page.open("jonas", "/drive/#files/jonas/records/").click("Actions: Lease.pdf")
                     .click("Details and versions").see("Protected until").size(1220, 760).window();
         });
+        pictures.put("use-s3-deny", () -> {
+            stage.terminal("aws s3 mb s3://reports", """
+                    aws s3api put-bucket-policy --bucket reports --policy '{"Statement": {"Effect": "Deny",
+                    "Principal": "*", "Action": "s3:*", "Resource": "arn:aws:s3:::reports",
+                    "Condition": {"Bool": {"aws:SecureTransport": "false"}}}}'""");
+            return page.terminal(stage.terminal("aws s3 ls s3://reports 2>&1 | fold -s"));
+        });
         pictures.put("use-s3-lifecycle", () -> {
             stage.terminal("aws s3 mb s3://logs", """
                     aws s3api put-bucket-lifecycle-configuration --bucket logs --lifecycle-configuration '{"Rules": [{

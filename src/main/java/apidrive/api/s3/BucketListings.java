@@ -15,7 +15,6 @@ import apidrive.api.s3.convert.XmlKeys;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
-import apidrive.api.s3.request.StorageClass;
 import apidrive.common.name.BucketName;
 import apidrive.common.sql.Page;
 import apidrive.common.xml.XmlElement;
@@ -85,7 +84,7 @@ record BucketListings(S3Storage storage, S3Call call) {
     private XmlElement upload(Multipart.Summary upload) {
         return XmlElement.of("Upload").add("Key", encode(upload.key().key())).add("UploadId", upload.id())
                 .add(call.owner("Initiator")).add(call.owner("Owner"))
-                .add("StorageClass", upload.storageClass().orElse(StorageClass.STANDARD))
+                .add("StorageClass", upload.storageClass().orElse(ObjectHeaders.STANDARD))
                 .add("Initiated", ObjectHeaders.shown(upload.createdAt()));
     }
 

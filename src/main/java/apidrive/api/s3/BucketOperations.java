@@ -53,6 +53,7 @@ record BucketOperations(S3Storage storage, S3Call call) {
 
     Answer delete() {
         storage.buckets().delete(call.space(), call.bucket(), call.caller());
+        storage.names().forgetDenials();
         return Answer.of(SC_NO_CONTENT);
     }
 

@@ -12,10 +12,12 @@ import java.util.Optional;
 
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
+import apidrive.api.s3.request.IamActions;
 import apidrive.common.wire.Format;
 import apidrive.common.xml.XmlElement;
 import apidrive.directory.features.access.AccessControls;
 import apidrive.directory.features.access.BucketAccess;
+import apidrive.directory.features.access.Denial;
 import apidrive.http.Answer;
 
 /** Answers for the policy of a bucket, its public access block, and its ownership controls. */
@@ -44,13 +46,12 @@ record BucketPolicies(S3Storage storage, S3Call call) {
         if (!Arrays.equals(policy.getBytes(UTF_8), call.document())) {
             throw MALFORMED_POLICY.because("the policy is not in UTF-8");
         }
-        storage.access().setPolicy(call.space(), call.bucket(), call.caller(), Optional.of(policy));
-        return Answer.of(SC_NO_CONTENT);
+        Denial.ofPolicy(policy).forEach(denial -> denial.requireEffect(IamActions.all(false), IamActions.all(true)));
+        return setPolicy(Optional.of(policy));
     }
 
     Answer deletePolicy() {
-        storage.access().setPolicy(call.space(), call.bucket(), call.caller(), Optional.empty());
-        return Answer.of(SC_NO_CONTENT);
+        return setPolicy(Optional.empty());
     }
 
     Answer getStatus() {
@@ -93,6 +94,12 @@ record BucketPolicies(S3Storage storage, S3Call call) {
 
     Answer deleteOwnership() {
         storage.access().setOwnership(call.space(), call.bucket(), call.caller(), Optional.empty());
+        return Answer.of(SC_NO_CONTENT);
+    }
+
+    private Answer setPolicy(Optional<String> policy) {
+        storage.access().setPolicy(call.space(), call.bucket(), call.caller(), policy);
+        storage.names().forgetDenials();
         return Answer.of(SC_NO_CONTENT);
     }
 

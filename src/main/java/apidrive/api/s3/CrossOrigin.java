@@ -42,8 +42,8 @@ final class CrossOrigin {
     void readRules(S3Storage storage, Optional<Identity> key, String bucket) {
         if (origin.isPresent() && BucketName.isUsable(bucket)) {
             Optional<String> own = key.map(BucketResolver::spaceOf);
-            Optional<BucketNames.Claim> claim =
-                    own.isEmpty() ? storage.names().find(bucket) : storage.names().findForeign(bucket, own.get());
+            Optional<BucketNames.Claim> claim = own.isEmpty() ? storage.names().find(bucket)
+                    : storage.names().resolve(bucket, own.get()).foreign();
             rules = claim.map(BucketNames.Claim::spaceName).or(() -> own)
                     .flatMap(space -> storage.settings().corsRules(space, bucket))
                     .map(xml -> CorsRule.parse(xml.getBytes(UTF_8))).orElse(WITHOUT_RULES);

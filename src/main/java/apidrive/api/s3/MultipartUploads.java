@@ -24,7 +24,6 @@ import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
-import apidrive.api.s3.request.StorageClass;
 import apidrive.api.s3.request.VerifiedBody;
 import apidrive.common.text.UpperCase;
 import apidrive.common.tree.Label;
@@ -76,7 +75,7 @@ record MultipartUploads(S3Storage storage, S3Call call) {
         Multipart upload = stored.upload().requireUnfinished();
         List<Multipart.Part> page = stored.parts().stream().limit(limit).toList();
         Answer answer = call.answer(root("ListPartsResult").add("UploadId", upload.id()).add(call.owner("Initiator"))
-                .add(call.owner("Owner")).add("StorageClass", StorageClass.of(upload.settings().label()))
+                .add(call.owner("Owner")).add("StorageClass", ObjectHeaders.storageClass(upload.settings().label()))
                 .add("PartNumberMarker", after)
                 .add("NextPartNumberMarker", page.isEmpty() ? after : page.getLast().number())
                 .add("MaxParts", limit).add("IsTruncated", stored.parts().size() > limit)

@@ -12,7 +12,6 @@ import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.S3Request;
-import apidrive.api.s3.request.StorageClass;
 import apidrive.common.xml.XmlElement;
 import apidrive.directory.protocols.multipart.Multipart;
 import apidrive.directory.protocols.s3.KeyVersion;
@@ -47,7 +46,8 @@ record ObjectAttributes(S3Storage storage, S3Call call) {
             case "Checksum" -> Optional.of(MultipartChecksum.addWithType(element, checksum))
                     .filter(_ -> !checksum.isEmpty());
             case "ObjectParts" -> addParts(element, version);
-            case "StorageClass" -> Optional.of(element.withText(StorageClass.of(ObjectHeaders.label(version))));
+            case "StorageClass" ->
+                    Optional.of(element.withText(ObjectHeaders.storageClass(ObjectHeaders.label(version))));
             default -> Optional.of(element.withText(version.size()));
         };
     }

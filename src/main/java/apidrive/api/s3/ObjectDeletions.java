@@ -13,6 +13,8 @@ import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
+import apidrive.api.s3.request.IamActions;
+import apidrive.api.s3.request.Operation;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.xml.XmlElement;
@@ -62,9 +64,12 @@ record ObjectDeletions(S3Storage storage, S3Call call) {
                 LockHeaders.bypassesGovernance(call.request()));
     }
 
-    /** If the directory refuses the batch, deletes its keys one by one, so that each gets its own result. */
+    /** If the batch is refused, deletes its keys one by one, so that each gets its own result. */
     private List<XmlElement> delete(List<Deletion> batch) {
         try {
+            batch.forEach(one -> call.resolver().requireNotDenied(call.denials(),
+                    IamActions.of(Operation.DELETE_OBJECTS, call.request(), one.versionId().isPresent()),
+                    one.key().key()));
             Iterator<Optional<String>> markers = storage.deletions().delete(batch, call.caller()).iterator();
             return batch.stream().map(one -> deleted(one, markers.next())).toList();
         } catch (ProblemException e) {

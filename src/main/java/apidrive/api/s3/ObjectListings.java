@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.convert.XmlKeys;
 import apidrive.api.s3.format.S3Xml;
-import apidrive.api.s3.request.StorageClass;
 import apidrive.common.sql.Page;
 import apidrive.common.xml.XmlElement;
 import apidrive.directory.protocols.s3.KeyListing.Line;
@@ -80,7 +79,7 @@ record ObjectListings(S3Storage storage, S3Call call) {
             XmlElement object = XmlElement.of("Contents").add("Key", encode(key.name()))
                     .add("LastModified", ObjectHeaders.shown(key.storedAt()))
                     .add("ETag", ObjectHeaders.quotedTag(key.entityTag())).add("Size", key.size())
-                    .add("StorageClass", key.storageClass().orElse(StorageClass.STANDARD));
+                    .add("StorageClass", key.storageClass().orElse(ObjectHeaders.STANDARD));
             return hasOwner ? object.add(call.owner("Owner")) : object;
         });
     }
@@ -89,8 +88,9 @@ record ObjectListings(S3Storage storage, S3Call call) {
         XmlElement element = XmlElement.of(version.isDeleteMarker() ? "DeleteMarker" : "Version")
                 .add("Key", encode(key)).add("VersionId", version.id()).add("IsLatest", version.isLatest())
                 .add("LastModified", ObjectHeaders.lastModified(version)).add(call.owner("Owner"));
-        return version.isDeleteMarker() ? element : element.add("ETag", ObjectHeaders.entityTag(version.file()))
-                .add("Size", version.size()).add("StorageClass", StorageClass.of(ObjectHeaders.label(version)));
+        return version.isDeleteMarker() ? element
+                : element.add("ETag", ObjectHeaders.entityTag(version.file())).add("Size", version.size())
+                        .add("StorageClass", ObjectHeaders.storageClass(ObjectHeaders.label(version)));
     }
 
     private <T> Stream<XmlElement> prefixes(Page<Line<T>> page) {

@@ -16,8 +16,8 @@ import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
-import apidrive.api.s3.request.StorageClass;
 import apidrive.common.text.UpperCase;
+import apidrive.common.tree.Label;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.features.access.CannedAcl;
 import apidrive.directory.files.version.FileVersion;
@@ -87,13 +87,13 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         boolean replaces = isReplaced("x-amz-metadata-directive");
         boolean replacesTags = isReplaced("x-amz-tagging-directive");
         ObjectLock lock = LockHeaders.read(request);
-        boolean hasClass = StorageClass.of(request).isPresent();
-        if (source.key().equals(call.key()) && source.versionId().isEmpty() && !replaces && !replacesTags && !hasClass
-                && request.header(Features.ENCRYPTION).isEmpty() && lock.equals(ObjectLock.NONE)) {
+        if (source.key().equals(call.key()) && source.versionId().isEmpty() && !replaces && !replacesTags
+                && request.header(Features.ENCRYPTION).isEmpty() && request.header(Label.STORAGE_CLASS).isEmpty()
+                && lock.equals(ObjectLock.NONE)) {
             throw S3Error.INVALID_REQUEST.because("A copy of an object onto itself must change its metadata.");
         }
         return new Keys.Copy(source.key(), source.versionId(), source::require,
-                label -> replaces ? ObjectHeaders.label(request) : StorageClass.apply(request, label),
+                label -> replaces ? ObjectHeaders.label(request) : ObjectHeaders.withStorageClass(request, label),
                 replaces ? Optional.of(ObjectHeaders.metadata(request)) : Optional.empty(),
                 replacesTags ? Optional.of(Tagging.ofHeader(request)) : Optional.empty(), Acls.ofHeader(request),
                 lock);
@@ -108,18 +108,18 @@ record ObjectWrites(S3Storage storage, S3Call call) {
     }
 
     /**
-     * Stores the bytes again if the copy cannot share them: a folder has no content, and each space has its own. The
-     * tags of another space's object stay there. Returns empty for all other sources.
+     * Stores the bytes again if the copy cannot share them: a folder has no content, each space has its own, and a
+     * guest meets the policy of each bucket as another caller. The tags then stay. Returns empty for other sources.
      */
     private Optional<Keys.Copied> copyBytes(Keys.Copy copy, Drive from) throws IOException {
-        boolean isSameSpace = copy.source().space().equals(call.space());
-        if (isSameSpace && !copy.source().key().endsWith("/")) {
+        boolean canShare = copy.source().space().equals(call.space()) && from.caller().equals(call.caller());
+        if (canShare && !copy.source().key().endsWith("/")) {
             return Optional.empty();
         }
         Optional<KeyVersion> found = storage.keys().find(copy.source(), copy.versionId(), from.caller());
         copy.check().accept(found);
         KeyVersion source = found.orElseThrow();
-        if (isSameSpace && source.file().isPresent()) {
+        if (canShare && source.file().isPresent()) {
             return Optional.empty();
         }
         try (InputStream bytes = open(source, copy.source(), from)) {

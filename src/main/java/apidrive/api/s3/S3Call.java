@@ -3,10 +3,13 @@ package apidrive.api.s3;
 import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.List;
+
 import apidrive.api.s3.convert.XmlKeys;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.xml.XmlElement;
 import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.access.Denial;
 import apidrive.directory.protocols.s3.ObjectKey;
 import apidrive.drive.Drive;
 import apidrive.http.Answer;
@@ -17,9 +20,10 @@ import apidrive.http.Answer;
  * @param document the verified body, unless it is the content of an object or a part
  * @param space    the space of the request's bucket; without a bucket, that of the key
  * @param url      the URL that the client used, without its query
+ * @param denials  those of the bucket's policy
  */
 record S3Call(S3Request request, byte[] document, Drive drive, String space, String url, SlowAnswer slow,
-        BucketResolver resolver) {
+        BucketResolver resolver, List<Denial> denials) {
     Caller caller() {
         return drive.caller();
     }

@@ -26,6 +26,7 @@ import apidrive.common.name.BucketName;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.right.Caller;
+import apidrive.directory.features.access.PolicyCondition;
 import apidrive.directory.people.credential.AccessKeys;
 import apidrive.directory.people.credential.ConfiguredKey;
 import apidrive.http.Answer;
@@ -159,9 +160,12 @@ public final class S3Protocol implements Protocol {
             throw BUCKET_NOT_FOUND.because("no bucket can have this name");
         }
         Caller caller = authenticator.caller(http, request.identity(), Optional.empty());
-        BucketResolver resolver = new BucketResolver(storage, request, caller, sender -> drives.of(sender, http));
+        boolean isListing = operation == Operation.LIST_OBJECTS || operation == Operation.LIST_OBJECT_VERSIONS;
+        var facts = new PolicyCondition.Request(authenticator.isSecure(http), authenticator.address(http),
+                Optional.of(request.parameter("prefix").orElse("")).filter(_ -> isListing));
+        BucketResolver resolver = new BucketResolver(storage, request, caller, facts, one -> drives.of(one, http));
         BucketResolver.Target target = resolver.target(operation);
-        String url = S3Address.of(http, domain).url(authenticator.isSecure(http));
+        String url = S3Address.of(http, domain).url(facts.isSecure());
         try {
             // Any other body is read first, because its digests are checked at its end.
             boolean isStreamed = operation.isUpload() && request.body().length().orElse(-1) != 0;
@@ -169,8 +173,8 @@ public final class S3Protocol implements Protocol {
             // A guest may have held back its body until its permission has ended.
             BucketResolver.Target current =
                     target.drive().caller().isGuest() && mayHaveBody(http) ? resolver.target(operation) : target;
-            return Operations.run(operation, storage,
-                    new S3Call(request, document, current.drive(), current.space(), url, slow, resolver));
+            return Operations.run(operation, storage, new S3Call(request, document, current.drive(), current.space(),
+                    url, slow, resolver, current.denials()));
         } catch (ProblemException e) {
             throw target.drive().caller().limit().explain(e);
         }

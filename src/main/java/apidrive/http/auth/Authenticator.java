@@ -3,6 +3,7 @@ package apidrive.http.auth;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,6 +202,11 @@ public final class Authenticator {
     /** The address of the client, as {@link ClientAddresses#client} writes it. */
     public String client(HttpServletRequest request) {
         return ClientAddressResolver.client(addresses, request);
+    }
+
+    /** The whole address of the client, also for IPv6. */
+    public InetAddress address(HttpServletRequest request) {
+        return ClientAddressResolver.address(addresses, request);
     }
 
     public Audit.Actor actor(Identity identity, HttpServletRequest request) {

@@ -1,5 +1,6 @@
 package apidrive.http.limit;
 
+import java.net.InetAddress;
 import java.util.Collections;
 import java.util.List;
 
@@ -18,6 +19,11 @@ public final class ClientAddressResolver {
     /** Returns the client's address in the form of {@link ClientAddresses#client}. */
     public static String client(ClientAddresses addresses, HttpServletRequest request) {
         return addresses.client(request.getRemoteAddr(), Collections.list(request.getHeaders(FORWARDED_FOR)));
+    }
+
+    /** Returns the client's whole address, also for IPv6. */
+    public static InetAddress address(ClientAddresses addresses, HttpServletRequest request) {
+        return addresses.find(request.getRemoteAddr(), Collections.list(request.getHeaders(FORWARDED_FOR)));
     }
 
     /** Returns the {@link ClientAddresses#site} of the client. */

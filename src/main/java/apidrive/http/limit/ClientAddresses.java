@@ -33,7 +33,8 @@ public final class ClientAddresses {
         return ClientNetwork.site(find(remote, forwardedFor));
     }
 
-    private InetAddress find(String remote, List<String> forwardedFor) {
+    /** Returns the whole address of the {@link #client}. */
+    public InetAddress find(String remote, List<String> forwardedFor) {
         InetAddress nearest = AddressRange.address(withoutScope(remote)).orElse(InetAddress.getLoopbackAddress());
         List<String> hops = hops(forwardedFor);
         for (int i = hops.size() - 1; i >= Math.max(0, hops.size() - MAX_HOPS) && isTrusted(nearest); i--) {

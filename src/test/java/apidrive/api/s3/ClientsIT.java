@@ -186,7 +186,8 @@ class ClientsIT {
         String out = run("/usr/bin/aws", String.join("\n", "shopt -s expand_aliases", DocumentedCommands.STRICT_CURL,
                 "echo sand | tee beach.jpg backup.tar", documented("use/s3.md", "aws "), "rm beach.jpg",
                 documented("use/s3-public.md", "aws "), documented("use/s3-object-lock.md", "aws "),
-                "aws s3 mb s3://logs", documented("use/s3-lifecycle.md", "aws ")));
+                "aws s3 mb s3://logs", documented("use/s3-lifecycle.md", "aws "),
+                "aws s3 mb s3://reports", documented("use/s3-deny.md", "aws ")));
 
         assertThat(folder.resolve("beach.jpg")).hasContent("sand");
         assertThat(out).contains("COMPLIANCE", "RetainUntilDate", "old-logs");

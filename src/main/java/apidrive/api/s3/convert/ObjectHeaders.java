@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.api.s3.format.ChecksumAlgorithm;
+import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.request.Features;
 import apidrive.api.s3.request.S3Request;
-import apidrive.api.s3.request.StorageClass;
 import apidrive.common.tree.Label;
 import apidrive.common.wire.HeaderText;
 import apidrive.directory.files.lookup.Bucket;
@@ -37,7 +37,11 @@ public final class ObjectHeaders {
     /** The standard headers that are stored with an object, besides its media type and encoding. */
     public static final List<String> STORED =
             List.of("Cache-Control", "Content-Disposition", "Content-Language", "Expires");
+    public static final String STANDARD = "STANDARD";
 
+    /** Storage classes are only labels. GLACIER and DEEP_ARCHIVE would make clients skip objects, or restore them. */
+    private static final List<String> CLASSES =
+            List.of(STANDARD, "REDUCED_REDUNDANCY", "STANDARD_IA", "ONEZONE_IA", "INTELLIGENT_TIERING", "GLACIER_IR");
     private static final String META = "x-amz-meta-";
     private static final String EMPTY_MD5 = "d41d8cd98f00b204e9800998ecf8427e";
     private static final String FOLDER_TYPE = "application/x-directory";
@@ -57,8 +61,24 @@ public final class ObjectHeaders {
         String encodings = Stream.of(request.header(Label.CONTENT_ENCODING).orElse("").split(","))
                 .filter(name -> !name.strip().equalsIgnoreCase("aws-chunked")).collect(Collectors.joining(","));
         String mediaType = Label.of(request.header("Content-Type").orElse(null), null).mediaType();
-        return StorageClass.apply(request,
+        return withStorageClass(request,
                 new Label(mediaType, Optional.empty(), headers).withContentEncoding(encodings.strip()));
+    }
+
+    /** Returns a label with the class that a request names, and otherwise STANDARD. Throws InvalidStorageClass. */
+    public static Label withStorageClass(S3Request request, Label label) {
+        String name = request.header(Label.STORAGE_CLASS).filter(text -> !text.isEmpty()).orElse(STANDARD);
+        if (!CLASSES.contains(name)) {
+            throw S3Error.INVALID_STORAGE_CLASS.because("The storage classes are " + String.join(", ", CLASSES) + ".");
+        }
+        Map<String, String> headers = new HashMap<>(label.headers());
+        headers.put(Label.STORAGE_CLASS, name);
+        headers.remove(Label.STORAGE_CLASS, STANDARD);
+        return new Label(label.mediaType(), label.fileName(), Map.copyOf(headers));
+    }
+
+    public static String storageClass(Label label) {
+        return label.headers().getOrDefault(Label.STORAGE_CLASS, STANDARD);
     }
 
     /** Returns the {@code x-amz-meta-} headers, with names in lower case. Throws MALFORMED and TOO_LARGE. */

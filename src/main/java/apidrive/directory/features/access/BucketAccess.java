@@ -27,7 +27,15 @@ import apidrive.directory.files.lookup.Bucket;
  * errors of {@link BucketNames#claim}. Thread-safe.
  */
 public record BucketAccess(Directory directory, Database database) {
-    private static final String READ = "SELECT policy, acl FROM directory.open_bucket WHERE space = ? AND bucket = ?";
+    private static final String READ = """
+            SELECT policy, COALESCE(acl, 'private'), denying_policy
+              FROM (SELECT ?::integer, ?::bigint) AS wanted (space, bucket)
+              LEFT JOIN directory.open_bucket USING (space, bucket)
+              LEFT JOIN directory.access_control USING (space, bucket)""";
+    private static final String SET_DENIALS = """
+            INSERT INTO directory.access_control (space, bucket, denying_policy, denials_id) VALUES (?, ?, ?, ?::uuid)
+                ON CONFLICT (space, bucket) DO UPDATE
+               SET denying_policy = excluded.denying_policy, denials_id = excluded.denials_id""";
     private static final String IS_PUBLIC = """
             SELECT FROM directory.grant_in_force
              WHERE space = ? AND bucket = ? AND file = 0 AND subject NOT LIKE 'account %' LIMIT 1""";
@@ -37,14 +45,15 @@ public record BucketAccess(Directory directory, Database database) {
     private static final String DELETE_GRANTS =
             "DELETE FROM directory.bucket_grant WHERE space = ? AND bucket = ? AND is_from_acl = ?";
     private static final String INSERT_GRANT = """
-            INSERT INTO directory.bucket_grant (space, bucket, is_from_acl, number, subject, actions, key, is_prefix)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?)""";
+            INSERT INTO directory.bucket_grant
+                   (space, bucket, is_from_acl, number, subject, actions, key, is_prefix, condition)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)""";
     private static final String ACCOUNT = "SELECT account FROM directory.account WHERE name = ?";
 
     /**
      * What the owner of a bucket has set.
      *
-     * @param policy   as the client sent it
+     * @param policy   as the client sent it; only its denials once the bucket has been closed
      * @param isPublic whether the policy or the bucket's ACL allows anything now to everybody or to all accounts
      */
     public record Settings(Optional<String> policy, CannedAcl acl, AccessControls controls, boolean isPublic) {
@@ -66,8 +75,11 @@ public record BucketAccess(Directory directory, Database database) {
     public void setPolicy(String space, String name, Caller caller, Optional<String> policy) {
         BucketPolicy reader = new BucketPolicy(name, this::subject);
         List<Grant> grants = policy.map(reader::read).orElse(List.of());
+        Optional<String> denying = policy.filter(text -> !Denial.ofPolicy(text).isEmpty());
         change(space, name, caller, (share, before) -> {
             before.controls().require(grants);
+            Sql.run(share.change().connection(), SET_DENIALS, share.bucket().space(), share.bucket().entry(),
+                    denying.orElse(null), denying.map(_ -> UUID.randomUUID()).orElse(null));
             replaceGrants(share, false, grants, policy.orElse(null));
         });
     }
@@ -131,7 +143,8 @@ public record BucketAccess(Directory directory, Database database) {
         for (int number = 0; number < grants.size(); number++) {
             Grant grant = grants.get(number);
             Sql.run(connection, INSERT_GRANT, bucket.space(), bucket.entry(), isAcl, number, grant.subject(),
-                    Sql.array(connection, "text", grant.actions(), Enum::name), grant.key(), grant.isPrefix());
+                    Sql.array(connection, "text", grant.actions(), Enum::name), grant.key(), grant.isPrefix(),
+                    grant.condition().orElse(null));
         }
         share.update();
     }
@@ -139,9 +152,11 @@ public record BucketAccess(Directory directory, Database database) {
     private static Settings read(Connection connection, Bucket bucket) throws SQLException {
         AccessControls controls = AccessControls.read(connection, bucket);
         boolean isPublic = Sql.exists(connection, IS_PUBLIC, bucket.space(), bucket.entry());
-        return Sql.first(connection, READ, row -> new Settings(Optional.ofNullable(row.getString(1)),
-                CannedAcl.parse(row.getString(2)), controls, isPublic), bucket.space(), bucket.entry())
-                .orElse(new Settings(Optional.empty(), CannedAcl.PRIVATE, controls, false));
+        return Sql.first(connection, READ, row -> {
+            Optional<String> policy = row.getString(1) != null ? Optional.of(row.getString(1))
+                    : Optional.ofNullable(row.getString(3)).map(BucketPolicy::withoutGrants);
+            return new Settings(policy, CannedAcl.parse(row.getString(2)), controls, isPublic);
+        }, bucket.space(), bucket.entry()).orElseThrow();
     }
 
     private Optional<String> subject(String account) {

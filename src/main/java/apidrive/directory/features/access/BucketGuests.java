@@ -33,7 +33,7 @@ public record BucketGuests(Database database) {
     /** Checks that an action is allowed for some keys, before a request that names its keys in the body. */
     public void requireAnywhere(BucketNames.Claim claim, BucketAction action, Caller guest) {
         if (!database.inSnapshot(connection -> BucketGrants.anywhere(connection, claim.space(), claim.entry(),
-                guest.accountAndGroups(connection))).allows(action)) {
+                guest.subjectList(connection))).allows(action)) {
             throw refusal(action);
         }
     }

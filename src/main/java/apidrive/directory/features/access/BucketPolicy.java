@@ -1,6 +1,12 @@
 package apidrive.directory.features.access;
 
 import static apidrive.common.problem.Problem.MALFORMED_POLICY;
+import static apidrive.directory.features.access.PolicyJson.document;
+import static apidrive.directory.features.access.PolicyJson.list;
+import static apidrive.directory.features.access.PolicyJson.members;
+import static apidrive.directory.features.access.PolicyJson.refusal;
+import static apidrive.directory.features.access.PolicyJson.required;
+import static apidrive.directory.features.access.PolicyJson.texts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
@@ -15,12 +21,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import apidrive.common.problem.ProblemException;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.right.BucketAction;
 import apidrive.directory.base.right.Subjects;
+import com.google.common.collect.Maps;
 
 /**
  * Reads a bucket policy in the grammar of AWS IAM. It refuses all that it does not know or cannot enforce, because an
@@ -29,7 +35,6 @@ import apidrive.directory.base.right.Subjects;
  * @param accounts returns the subject of the account or group with a name
  */
 record BucketPolicy(String bucket, Function<String, Optional<String>> accounts) {
-    private static final int MAX_BYTES = 20 * 1024;  // as at AWS
     /** Each request of another client reads all grants of the bucket. */
     private static final int MAX_GRANTS = 200;
     private static final Pattern RESOURCE = Pattern.compile("arn:aws:s3:::([^/]+)(?:/(.+))?", Pattern.DOTALL);
@@ -41,41 +46,70 @@ record BucketPolicy(String bucket, Function<String, Optional<String>> accounts) 
         static final Keys ALL = new Keys("", true);
     }
 
-    /** Returns the grants of a policy; at least one. Throws MALFORMED_POLICY. */
+    /** Returns the grants of a policy; none if it only denies. Throws MALFORMED_POLICY. */
     List<Grant> read(String text) {
-        Map<String, Object> policy = members(document(text), "a policy", "Version", "Id", "Statement");
-        if (!List.of("2012-10-17", "2008-10-17").containsAll(texts(policy.getOrDefault("Version", "2008-10-17")))) {
-            throw refusal("Version must be 2012-10-17");
-        }
         List<Grant> grants = new ArrayList<>();
-        for (Object statement : list(required(policy, "Statement"))) {
-            addStatement(grants, members(statement, "a statement", "Sid", "Effect", "Principal", "Action", "Resource",
-                    "Condition"));
+        for (Map<String, Object> statement : statements(text)) {
+            List<Matcher> resources = texts(required(statement, "Resource")).stream().map(this::arn).toList();
+            if (!isDeny(statement)) {
+                addStatement(grants, statement, resources);
+            }
         }
         return grants;
     }
 
-    private void addStatement(List<Grant> grants, Map<String, Object> statement) {
-        if (!"Allow".equals(required(statement, "Effect"))) {
-            throw refusal("Effect must be Allow; this drive has no denials, and allows others only what is listed");
+    /** Returns the members of each statement. Throws MALFORMED_POLICY. */
+    static List<Map<String, Object>> statements(String text) {
+        Map<String, Object> policy = members(document(text), "a policy", "Version", "Id", "Statement");
+        if (!List.of("2012-10-17", "2008-10-17").containsAll(texts(policy.getOrDefault("Version", "2008-10-17")))) {
+            throw refusal("Version must be 2012-10-17");
         }
+        return list(required(policy, "Statement")).stream().map(statement ->
+                members(statement, "a statement", "Sid", "Effect", "Principal", "Action", "Resource", "Condition"))
+                .toList();
+    }
+
+    static boolean isDeny(Map<String, Object> statement) {
+        if (!List.of("Allow", "Deny").contains(required(statement, "Effect"))) {
+            throw refusal("Effect must be Allow or Deny");
+        }
+        return statement.get("Effect").equals("Deny");
+    }
+
+    /** Returns a valid policy without the statements that allow something. */
+    static String withoutGrants(String text) {
+        List<Map<String, Object>> all = statements(text);
+        List<Document> denials = all.stream().filter(BucketPolicy::isDeny).map(Document::of).toList();
+        return denials.size() == all.size() ? text : Format.toJson(document(text).with("Statement", denials));
+    }
+
+    /** Returns a Resource with its bucket in group 1, and any key in group 2. */
+    private Matcher arn(String resource) {
+        return Optional.of(RESOURCE.matcher(resource))
+                .filter(arn -> arn.matches() && List.of(bucket, "*").contains(arn.group(1))).orElseThrow(() ->
+                        refusal("the Resource '" + resource + "' is not arn:aws:s3:::" + bucket + " or a key in it"));
+    }
+
+    private void addStatement(List<Grant> grants, Map<String, Object> statement, List<Matcher> resources) {
         Set<BucketAction> actions = texts(required(statement, "Action")).stream()
                 .flatMap(name -> actions(name).stream()).collect(Collectors.toSet());
-        List<Keys> listed = statement.containsKey("Condition") ? prefixes(statement.get("Condition"), actions)
-                : List.of(Keys.ALL);
+        Map<String, Object> operators = !statement.containsKey("Condition") ? Map.of()
+                : members(statement.get("Condition"), "Condition", PolicyCondition.OPERATORS);
+        Map<String, Object> onPrefix = Maps.filterKeys(operators, PolicyCondition::isOnPrefix);
+        List<Keys> listed = onPrefix.isEmpty() ? List.of(Keys.ALL) : prefixes(Document.of(onPrefix), actions);
+        Optional<Document> onClient = Optional.of(Maps.filterKeys(operators, name -> !onPrefix.containsKey(name)))
+                .filter(others -> !others.isEmpty()).map(Document::of);
+        onClient.ifPresent(PolicyCondition::read);
+        Optional<String> condition = onClient.map(Format::toJson);
         List<String> subjects = subjects(required(statement, "Principal"));
         int before = grants.size();
-        for (String resource : texts(required(statement, "Resource"))) {
-            Matcher arn = RESOURCE.matcher(resource);
-            if (!arn.matches() || !List.of(bucket, "*").contains(arn.group(1))) {
-                throw refusal("the Resource '" + resource + "' is not arn:aws:s3:::" + bucket + " or a key in it");
-            }
+        for (Matcher arn : resources) {
             if (arn.group(2) == null) {
-                add(grants, subjects, only(actions, action -> !action.isOnObjects()), listed);
+                add(grants, subjects, only(actions, action -> !action.isOnObjects()), listed, condition);
             }
             if (arn.group(2) != null || arn.group(1).equals("*")) {
                 add(grants, subjects, only(actions, BucketAction::isOnObjects),
-                        List.of(arn.group(2) == null ? Keys.ALL : keys(arn.group(2))));
+                        List.of(arn.group(2) == null ? Keys.ALL : keys(arn.group(2))), condition);
             }
         }
         if (grants.size() == before) {
@@ -84,9 +118,10 @@ record BucketPolicy(String bucket, Function<String, Optional<String>> accounts) 
         }
     }
 
-    private static void add(List<Grant> grants, List<String> subjects, Set<BucketAction> actions, List<Keys> all) {
+    private static void add(List<Grant> grants, List<String> subjects, Set<BucketAction> actions, List<Keys> all,
+            Optional<String> condition) {
         for (Keys keys : actions.isEmpty() ? List.<Keys>of() : all) {
-            subjects.forEach(subject -> grants.add(new Grant(subject, actions, keys.key(), keys.isPrefix())));
+            subjects.forEach(one -> grants.add(new Grant(one, actions, keys.key(), keys.isPrefix(), condition)));
             if (grants.size() > MAX_GRANTS) {
                 throw refusal("a policy has at most " + MAX_GRANTS + " combinations of a principal and a resource");
             }
@@ -125,9 +160,9 @@ record BucketPolicy(String bucket, Function<String, Optional<String>> accounts) 
 
     /** A listing with exactly one prefix returns all keys that begin with it, so both operators give prefixes. */
     private static List<Keys> prefixes(Object condition, Set<BucketAction> actions) {
-        Map<String, Object> operators = members(condition, "Condition", "StringEquals", "StringLike");
+        Map<String, Object> operators = members(condition, "the prefix of an Allow", "StringEquals", "StringLike");
         if (operators.size() > 1 || !actions.stream().allMatch(BucketAction::isListing)) {
-            throw refusal("a Condition has one operator, and limits only s3:ListBucket and s3:ListBucketVersions");
+            throw refusal("s3:prefix has one operator, and limits only s3:ListBucket and s3:ListBucketVersions");
         }
         String operator = operators.keySet().iterator().next();
         List<Keys> prefixes = texts(members(operators.get(operator), operator, "s3:prefix").get("s3:prefix")).stream()
@@ -150,52 +185,5 @@ record BucketPolicy(String bucket, Function<String, Optional<String>> accounts) 
 
     private static Set<BucketAction> only(Set<BucketAction> actions, Predicate<BucketAction> condition) {
         return actions.stream().filter(condition).collect(Collectors.toSet());
-    }
-
-    private static Document document(String text) {
-        byte[] json = text.getBytes(UTF_8);
-        if (json.length > MAX_BYTES || !text.strip().startsWith("{") || text.contains("\0")) {
-            throw refusal("a policy is a JSON object of at most " + MAX_BYTES + " bytes");
-        }
-        try {
-            return Format.readStrictJson(json);
-        } catch (ProblemException e) {
-            throw MALFORMED_POLICY.because(e.detail(), e);
-        }
-    }
-
-    private static Map<String, Object> members(Object value, String what, String... names) {
-        String supported = what + " is an object with " + String.join(", ", names);
-        if (!(value instanceof Document object) || object.members().isEmpty()) {
-            throw refusal(supported);
-        }
-        for (String name : object.members().keySet()) {
-            if (!List.of(names).contains(name)) {
-                throw refusal("'" + name + "' is misspelt or not supported; " + supported);
-            }
-        }
-        return object.members();
-    }
-
-    private static Object required(Map<String, Object> members, String name) {
-        return Optional.ofNullable(members.get(name)).orElseThrow(() -> refusal(name + " is missing"));
-    }
-
-    private static List<?> list(Object value) {
-        if (value instanceof List<?> items && items.isEmpty()) {
-            throw refusal("a list in the policy is empty");
-        }
-        return value instanceof List<?> items ? items : Arrays.asList(value);
-    }
-
-    private static List<String> texts(Object value) {
-        if (!list(value).stream().allMatch(String.class::isInstance)) {
-            throw refusal("versions, principals, actions, resources and prefixes must be strings");
-        }
-        return list(value).stream().map(String.class::cast).toList();
-    }
-
-    private static ProblemException refusal(String reason) {
-        return MALFORMED_POLICY.because(reason);
     }
 }

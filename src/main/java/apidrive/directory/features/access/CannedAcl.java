@@ -7,6 +7,7 @@ import static apidrive.directory.base.right.BucketAction.PUT_OBJECT;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 import apidrive.common.text.LowerCase;
@@ -54,6 +55,6 @@ public enum CannedAcl {
     }
 
     private static List<Grant> grant(String subject, BucketAction... actions) {
-        return List.of(new Grant(subject, Set.of(actions), "", true));
+        return List.of(new Grant(subject, Set.of(actions), "", true, Optional.empty()));
     }
 }

@@ -21,7 +21,8 @@ public record BucketGrants(Set<BucketAction> actions) {
 
     private static final String FIND = """
             SELECT DISTINCT unnest(actions) FROM directory.grant_in_force
-             WHERE space = ? AND bucket = ? AND file IN (0, ?) AND subject = ANY (?) AND %s""";
+             WHERE space = ? AND bucket = ? AND file IN (0, ?) AND subject = ANY (?)
+               AND (second_subject IS NULL OR second_subject = ANY (?)) AND %s""";
     private static final String AT_KEY =
             FIND.formatted("CASE WHEN is_prefix THEN starts_with(?, key) ELSE key = ?::text END");
     private static final String ANYWHERE = FIND.formatted("true");
@@ -36,14 +37,16 @@ public record BucketGrants(Set<BucketAction> actions) {
             throws SQLException {
         String key = path.toString().substring(path.keys().get(0).length());
         return read(connection, AT_KEY, space, entries.get(1), entries.getLast(),
-                connection.createArrayOf("text", principals(subjects).toArray()), key, path.isFolder() ? null : key);
+                connection.createArrayOf("text", principals(subjects).toArray()),
+                connection.createArrayOf("text", subjects.toArray()), key, path.isFolder() ? null : key);
     }
 
     /** Returns what the policy and the ACL of a bucket allow to a caller with these subjects for at least one key. */
     public static BucketGrants anywhere(Connection connection, int space, long bucket, List<String> subjects)
             throws SQLException {
         return read(connection, ANYWHERE, space, bucket, 0L,
-                connection.createArrayOf("text", principals(subjects).toArray()));
+                connection.createArrayOf("text", principals(subjects).toArray()),
+                connection.createArrayOf("text", subjects.toArray()));
     }
 
     public boolean allows(BucketAction action) {

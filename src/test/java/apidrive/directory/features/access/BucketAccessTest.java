@@ -108,7 +108,7 @@ class BucketAccessTest {
         other.put(FILES + "visitor/" + bucket + "/a", "mine").is(201);
         assertThatThrownBy(() -> access.setAcl("visitor", bucket, caller("visitor"), CannedAcl.PUBLIC_READ))
                 .matches(NAME_TAKEN::matches);
-        assertThat(new BucketNames(database).findForeign(bucket, "visitor")).isEmpty();
+        assertThat(new BucketNames(database).resolve(bucket, "visitor").foreign()).isEmpty();
         assertThat(new BucketNames(database).find(bucket).orElseThrow().spaceName()).isEqualTo("opener");
     }
 
