@@ -33,6 +33,7 @@ import apidrive.api.files.FavouritesResource;
 import apidrive.api.files.MountsResource;
 import apidrive.api.files.RecentResource;
 import apidrive.api.files.SearchResource;
+import apidrive.api.s3.sts.TemporaryKeys;
 import apidrive.chunk.BlockList;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
@@ -163,6 +164,10 @@ final class AccessModule implements AutoCloseable {
 
     AccessKeys accessKeys(Database database) {
         return new AccessKeys(database, masterKey);
+    }
+
+    TemporaryKeys temporaryKeys() {
+        return new TemporaryKeys(new MasterKey(masterKey.keys("session tokens")), clock);
     }
 
     Devices devices(Database database) {

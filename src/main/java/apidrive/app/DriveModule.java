@@ -315,7 +315,7 @@ final class DriveModule implements AutoCloseable {
                 new BucketLocks(directory, database), new VersionLocks(directory, database));
         Optional<ConfiguredKey> configured = context.config().protocols().s3Key()
                 .map(key -> new ConfiguredKey(key, database, access.storedPolicy(), storage.buckets()));
-        return new S3Protocol(drives, storage, access.accessKeys(database), configured, access.authenticator(),
-                context.config().protocols().s3Domain(), context.clock(), isReady);
+        return new S3Protocol(drives, storage, access.accessKeys(database), configured, access.temporaryKeys(),
+                access.authenticator(), context.config().protocols().s3Domain(), context.clock(), isReady);
     }
 }

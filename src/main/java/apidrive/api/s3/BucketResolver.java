@@ -23,6 +23,8 @@ import apidrive.directory.base.right.Caller;
 import apidrive.directory.features.access.BucketNames;
 import apidrive.directory.features.access.Denial;
 import apidrive.directory.features.access.PolicyCondition;
+import apidrive.directory.features.access.SessionPolicy;
+import apidrive.directory.people.credential.AccessKeys;
 import apidrive.drive.Drive;
 
 /**
@@ -55,9 +57,10 @@ record BucketResolver(S3Storage storage, S3Request request, Caller sender, Polic
         Optional<BucketNames.Claim> claim = meaning.foreign();
         Target target = target(meaning, expected);
         boolean isExempt = ON_POLICY.contains(operation) && !caller().limit().isLimited();
-        if (!target.denials().isEmpty() && operation != Operation.DELETE_OBJECTS && !isExempt) {
-            requireNotDenied(target.denials(),
-                    IamActions.of(operation, request, request.parameter("versionId").isPresent()), request.key());
+        List<Denial> denials = isExempt ? List.of() : target.denials();
+        if ((!denials.isEmpty() || sessionPolicy().isPresent()) && operation != Operation.DELETE_OBJECTS) {
+            requireNotDenied(denials, IamActions.of(operation, request, request.parameter("versionId").isPresent()),
+                    request.bucket(), request.key());
         }
         if (claim.isEmpty()) {
             return target;
@@ -84,18 +87,30 @@ record BucketResolver(S3Storage storage, S3Request request, Caller sender, Polic
         Optional<String> expected = owner("x-amz-source-expected-bucket-owner");
         BucketNames.Meaning meaning = resolve(bucket, expected, false);
         Target target = target(meaning, expected);
-        requireNotDenied(target.denials(), IamActions.of(Operation.GET_OBJECT, hasVersionId), key);
+        requireNotDenied(target.denials(), IamActions.of(Operation.GET_OBJECT, hasVersionId), bucket, key);
         meaning.foreign().ifPresent(claim ->
                 storage.guests().require(claim, bucket, key, reading(hasVersionId), target.drive().caller()));
         return target;
     }
 
-    /** Throws FORBIDDEN if one of these actions is denied on a key, or, if that is empty, on the bucket. */
-    void requireNotDenied(List<Denial> denials, Stream<String> actions, String key) {
-        actions.filter(action -> denials.stream().anyMatch(one -> one.forbids(action, key, facts))).forEach(action -> {
-            throw FORBIDDEN.because("the policy of this bucket denies " + action + " to this request, which came "
-                    + (facts.isSecure() ? "with" : "without") + " TLS from " + facts.address().getHostAddress());
+    /**
+     * Throws FORBIDDEN if the denials, or the policy of a temporary key, forbid one of these actions on a key, or, if
+     * that is empty, on the bucket.
+     */
+    void requireNotDenied(List<Denial> denials, Stream<String> actions, String bucket, String key) {
+        actions.forEach(action -> {
+            if (!sessionPolicy().stream().allMatch(policy -> policy.allows(action, bucket, key, facts))) {
+                throw FORBIDDEN.because("the session policy of this temporary key does not allow " + action + " here");
+            }
+            if (denials.stream().anyMatch(denial -> denial.forbids(action, key, facts))) {
+                throw FORBIDDEN.because("the policy of this bucket denies " + action + " to this request, which came "
+                        + (facts.isSecure() ? "with" : "without") + " TLS from " + facts.address().getHostAddress());
+            }
         });
+    }
+
+    private Optional<SessionPolicy> sessionPolicy() {
+        return request.signer().flatMap(AccessKeys.Key::policy);
     }
 
     private Optional<String> owner(String header) {

@@ -69,7 +69,7 @@ record ObjectDeletions(S3Storage storage, S3Call call) {
         try {
             batch.forEach(one -> call.resolver().requireNotDenied(call.denials(),
                     IamActions.of(Operation.DELETE_OBJECTS, call.request(), one.versionId().isPresent()),
-                    one.key().key()));
+                    call.bucket(), one.key().key()));
             Iterator<Optional<String>> markers = storage.deletions().delete(batch, call.caller()).iterator();
             return batch.stream().map(one -> deleted(one, markers.next())).toList();
         } catch (ProblemException e) {

@@ -25,7 +25,7 @@ import apidrive.api.s3.request.VerifiedBody;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.BulkInput;
 import apidrive.common.xml.XmlElement;
-import apidrive.directory.base.identity.Identity;
+import apidrive.directory.people.credential.AccessKeys;
 import apidrive.http.Answer;
 import apidrive.http.form.FilePart;
 import apidrive.http.form.Form;
@@ -57,7 +57,7 @@ record PostForm(Map<String, String> fields, S3Request request) {
         FilePart file = form.file().orElseThrow(() -> MALFORMED.because("the form has no file"));
         Map<String, String> fields = new HashMap<>();
         form.document().members().forEach((name, text) -> fields.put(LowerCase.of(name), text.toString()));
-        Optional<Identity> identity = signatures.checkForm(fields);
+        Optional<AccessKeys.Key> signer = signatures.checkForm(fields);
         String key = fields.getOrDefault("key", "")
                 .replaceFirst("\\$\\{filename}", Matcher.quoteReplacement(file.fileName().orElse("")));
         if (key.isEmpty()) {
@@ -66,14 +66,14 @@ record PostForm(Map<String, String> fields, S3Request request) {
         fields.put("key", key);
         fields.put("bucket", head.bucket());
         InputStream bytes = file.bytes();
-        if (identity.isPresent()) {
+        if (signer.isPresent()) {
             PostPolicy policy = PostPolicy.parse(fields.get("policy"));
             policy.check(fields, now);
             bytes = new SizeLimit(bytes, policy.minBytes(), policy.maxBytes());
         }
         body.max = Long.MAX_VALUE;
         Map<String, String> headers = headers(fields);
-        return new PostForm(fields, new S3Request(identity, "PUT", head.bucket(), key, headers, Map.of(),
+        return new PostForm(fields, new S3Request(signer, "PUT", head.bucket(), key, headers, Map.of(),
                 VerifiedBody.of(bytes, headers, Optional.empty())));
     }
 

@@ -21,6 +21,8 @@ import apidrive.api.s3.request.S3Address;
 import apidrive.api.s3.request.S3Request;
 import apidrive.api.s3.request.Signatures;
 import apidrive.api.s3.request.VerifiedBody;
+import apidrive.api.s3.sts.SecurityTokenService;
+import apidrive.api.s3.sts.TemporaryKeys;
 import apidrive.common.config.ProtocolName;
 import apidrive.common.name.BucketName;
 import apidrive.common.problem.ProblemException;
@@ -47,6 +49,7 @@ public final class S3Protocol implements Protocol {
     private final Drives drives;
     private final S3Storage storage;
     private final AccessKeys keys;
+    private final TemporaryKeys temporaryKeys;
     private final Signatures signatures;
     private final RecentKeys recentKeys;
     private final Signatures ofRecentKeys;
@@ -57,15 +60,17 @@ public final class S3Protocol implements Protocol {
 
     /** {@code domain} is the setting APIDRIVE_S3_DOMAIN; {@code isReady} is the readiness check of the node. */
     public S3Protocol(Drives drives, S3Storage storage, AccessKeys keys, Optional<ConfiguredKey> configured,
-            Authenticator authenticator, Optional<String> domain, InstantSource clock, BooleanSupplier isReady) {
+            TemporaryKeys temporaryKeys, Authenticator authenticator, Optional<String> domain, InstantSource clock,
+            BooleanSupplier isReady) {
         this.drives = drives;
         this.storage = storage;
         this.keys = keys;
+        this.temporaryKeys = temporaryKeys;
         Function<String, Optional<AccessKeys.Key>> byId =
                 id -> configured.flatMap(key -> key.find(id)).or(() -> keys.find(id));
-        this.signatures = new Signatures(byId, clock);
+        this.signatures = new Signatures((id, token) -> temporaryKeys.find(id, token, byId), clock);
         this.recentKeys = new RecentKeys(byId);
-        this.ofRecentKeys = new Signatures(recentKeys::find, clock);
+        this.ofRecentKeys = new Signatures((id, token) -> temporaryKeys.find(id, token, recentKeys::find), clock);
         this.authenticator = authenticator;
         this.domain = domain;
         this.clock = clock;
@@ -112,6 +117,14 @@ public final class S3Protocol implements Protocol {
             cors.readRules(storage, signatures.namedInUrl(head), head.bucket());
             return cors.preflight();
         }
+        if (Signatures.isForSts(http)) {
+            byte[] body =
+                    Bodies.read(http.getInputStream(), Bodies.contentLength(http), SecurityTokenService.MAX_BYTES);
+            AccessKeys.Key key = signatures.checkForSts(head, body);
+            keys.recordUse(key.identity());
+            return new SecurityTokenService(temporaryKeys, key, BucketResolver.spaceOf(key.identity()))
+                    .answer(head, body);
+        }
         Optional<PostForm> form = !PostForm.isForm(head) ? Optional.empty()
                 : Optional.of(PostForm.read(head, http.getInputStream(), signatures, clock.instant()));
         S3Request request = form.isPresent() ? form.get().request() : authenticate(http, head);
@@ -146,7 +159,7 @@ public final class S3Protocol implements Protocol {
         if (head.method().equals("POST") && !head.key().isEmpty()) {  // the checksum of a whole multipart upload
             ofBody.keySet().removeIf(name -> name.startsWith("x-amz-checksum-"));
         }
-        return new S3Request(signer.map(Signatures.Signer::identity), head.method(), head.bucket(), head.key(),
+        return new S3Request(signer.map(Signatures.Signer::key), head.method(), head.bucket(), head.key(),
                 head.allHeaders(), head.parameters(),
                 VerifiedBody.of(http.getInputStream(), ofBody, signer.flatMap(Signatures.Signer::chunks)));
     }

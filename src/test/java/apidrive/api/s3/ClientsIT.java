@@ -90,6 +90,37 @@ class ClientsIT {
     }
 
     @Test
+    void boto3_uses_a_temporary_key_in_headers_urls_and_forms() throws Exception {
+        String out = run("/usr/lib/python3/dist-packages/boto3", """
+                python3 - $node <<'PY'
+                import boto3, botocore.config, subprocess, sys, urllib.request
+                sts = boto3.client('sts', endpoint_url=sys.argv[1] + '/s3')
+                print(sts.get_caller_identity()['Account'])
+                key = sts.assume_role(RoleArn='arn:aws:iam::0:role/any', RoleSessionName='job')['Credentials']
+                session = boto3.Session(key['AccessKeyId'], key['SecretAccessKey'], key['SessionToken'])
+                for version in 's3', 's3v4':
+                    config = botocore.config.Config(signature_version=version)
+                    s3 = session.client('s3', endpoint_url=sys.argv[1], config=config)
+                    s3.create_bucket(Bucket='job-' + version)
+                    form = s3.generate_presigned_post('job-' + version, 'note')
+                    fields = ['-F%s=%s' % field for field in form['fields'].items()]
+                    subprocess.run(['curl', '-fsS', *fields, '-Ffile=@files/note.txt', form['url']], check=True)
+                    url = s3.generate_presigned_url('get_object', {'Bucket': 'job-' + version, 'Key': 'note'})
+                    print(urllib.request.urlopen(url).read())
+                PY""");
+
+        assertThat(out.lines()).containsExactly("ada", "b'a note'", "b'a note'");
+    }
+
+    @Test
+    void awscli_gets_a_temporary_key_as_documented() throws Exception {
+        String out = run("/usr/bin/aws", String.join("\n", "aws() { command aws --endpoint-url $node \"$@\"; }",
+                "echo sand > beach.jpg", "aws s3 mb s3://inbox", documented("reference/s3-temporary.md", "aws ")));
+
+        assertThat(out).contains("s3://inbox/today/beach.jpg");
+    }
+
+    @Test
     void s3cmd_syncs_moves_and_removes_a_bucket() throws Exception {
         String out = run("/usr/bin/s3cmd", """
                 s3cmd() { command s3cmd --no-ssl --host $s3_host --host-bucket $s3_host --config /dev/null "$@"; }

@@ -12,6 +12,7 @@ import apidrive.common.wire.Document;
 import apidrive.directory.base.secret.TokenText;
 import apidrive.testing.TestClient;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
@@ -48,7 +49,7 @@ public final class TestS3 implements AutoCloseable {
     }
 
     /** Returns a new client that does not retry. The caller closes it. */
-    public static S3Client client(TestNode endpoint, AwsBasicCredentials key) {
+    public static S3Client client(TestNode endpoint, AwsCredentials key) {
         return S3Client.builder().endpointOverride(endpoint.uri("/s3")).region(Region.US_EAST_1)
                 .forcePathStyle(true).credentialsProvider(StaticCredentialsProvider.create(key))
                 .httpClientBuilder(Apache5HttpClient.builder().connectionTimeout(MAX_WAIT).socketTimeout(MAX_WAIT)

@@ -10,6 +10,8 @@ import java.util.concurrent.ThreadLocalRandom;
 
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Failure;
+import apidrive.api.s3.format.S3Xml;
+import apidrive.api.s3.request.Signatures;
 import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.xml.MalformedXml;
@@ -20,9 +22,12 @@ import com.google.common.base.Throwables;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** Turns every failure into S3's error document. */
+/** Turns every failure into the error document of S3, or of STS. */
 public final class ErrorAnswers {
     public static final String REQUEST_ID = "x-amz-request-id";
+    private static final Map<String, String> STS_CODES = Map.of("InvalidAccessKeyId", "InvalidClientTokenId",
+            "InvalidToken", "InvalidClientTokenId", "InvalidArgument", "ValidationError",
+            "MalformedPolicy", "MalformedPolicyDocument");
 
     private ErrorAnswers() {
     }
@@ -33,7 +38,8 @@ public final class ErrorAnswers {
                 return of(S3Error.MALFORMED_XML.because(cause.getMessage()), request);
             }
             if (cause instanceof S3Failure failure) {
-                Answer answer = answer(failure.status(), failure.code(), failure.getMessage(), failure.elements());
+                Answer answer =
+                        answer(failure.status(), failure.code(), failure.getMessage(), failure.elements(), request);
                 failure.headers().forEach(answer::with);
                 return answer;
             }
@@ -47,8 +53,8 @@ public final class ErrorAnswers {
             case "InternalError" -> HttpServletResponse.SC_INTERNAL_SERVER_ERROR;
             default -> general.status();
         };
-        Answer answer =
-                answer(status, code, thrown instanceof ProblemException known ? known.detail() : code, Map.of());
+        Answer answer = answer(status, code, thrown instanceof ProblemException known ? known.detail() : code,
+                Map.of(), request);
         for (String name : List.of("Retry-After", "Content-Range")) {
             general.header(name).ifPresent(value -> answer.with(name, value));
         }
@@ -59,12 +65,17 @@ public final class ErrorAnswers {
         return HexFormat.of().withUpperCase().toHexDigits(ThreadLocalRandom.current().nextLong());
     }
 
-    private static Answer answer(int status, String code, String message, Map<String, String> more) {
+    private static Answer answer(int status, String code, String message, Map<String, String> more,
+            HttpServletRequest request) {
         String id = newRequestId();
-        XmlElement error = XmlElement.of("Error").add("Code", code).add("Message", message);
+        boolean isSts = Signatures.isForSts(request);
+        XmlElement error = XmlElement.of("Error").add("Code", isSts ? STS_CODES.getOrDefault(code, code) : code)
+                .add("Message", message);
         more.forEach(error::add);
+        XmlElement root =
+                isSts ? XmlElement.of("ErrorResponse").withAttribute("xmlns", S3Xml.STS_NAMESPACE).add(error) : error;
         return Answer.of(status).with(REQUEST_ID, id).body(XmlElement.MEDIA_TYPE,
-                (XmlElement.DECLARATION + error.add("RequestId", id).toXml()).getBytes(UTF_8));
+                (XmlElement.DECLARATION + root.add("RequestId", id).toXml()).getBytes(UTF_8));
     }
 
     /** Returns S3's code for a problem. */

@@ -32,6 +32,7 @@ import jakarta.servlet.http.HttpServletRequest;
 public record RequestHead(String method, S3Address address, Map<String, String> headers,
         Map<String, String> parameters, String query) {
     static final String AMZ = "x-amz-";
+    static final String SESSION_TOKEN = "x-amz-security-token";
     private static final Pattern NAME = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");  // RFC 9110 §5.6.2
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\t]]");
     /** The JavaScript SDK puts the checksum of an empty body into every presigned PUT. */
@@ -77,6 +78,12 @@ public record RequestHead(String method, S3Address address, Map<String, String> 
 
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
+    }
+
+    /** Returns the session token of a temporary key, from the headers or from the query of either version. */
+    public Optional<String> sessionToken() {
+        return header(SESSION_TOKEN).or(() -> Optional.ofNullable(parameters.get("X-Amz-Security-Token")))
+                .or(() -> Optional.ofNullable(parameters.get(SESSION_TOKEN))).filter(token -> !token.isEmpty());
     }
 
     /** Returns the headers, including the {@code x-amz-} headers that a presigned URL has in its query. */

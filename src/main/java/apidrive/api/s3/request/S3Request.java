@@ -7,17 +7,23 @@ import java.util.Optional;
 
 import apidrive.common.text.LowerCase;
 import apidrive.directory.base.identity.Identity;
+import apidrive.directory.people.credential.AccessKeys;
 
 /**
  * An S3 request whose signature has been checked. A POST form becomes the PUT that has the same effect.
  *
- * @param identity empty if the request has no signature
+ * @param signer   empty if the request has no signature
  * @param bucket   decoded; empty if the request names none
  * @param key      decoded; empty if the request names none
  * @param headers  by their names in lower case; each character of a value is one byte
  */
-public record S3Request(Optional<Identity> identity, String method, String bucket, String key,
+public record S3Request(Optional<AccessKeys.Key> signer, String method, String bucket, String key,
         Map<String, String> headers, Map<String, String> parameters, VerifiedBody body) {
+
+    /** The client; empty if the request has no signature. */
+    public Optional<Identity> identity() {
+        return signer.map(AccessKeys.Key::identity);
+    }
 
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(LowerCase.of(name)));

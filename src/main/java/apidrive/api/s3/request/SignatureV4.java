@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import apidrive.common.wire.Digest;
-import apidrive.directory.base.identity.Identity;
 import apidrive.directory.people.credential.AccessKeys;
 import apidrive.http.form.Form;
 import com.google.common.hash.Hashing;
@@ -28,24 +27,24 @@ public final class SignatureV4 {
     static final String UNSIGNED_PAYLOAD = "UNSIGNED-PAYLOAD";
     private static final Set<String> HARMLESS_HEADERS =
             Set.of("connection", "date", "expect", "host", "origin", "te", "transfer-encoding");
-    private static final Pattern CREDENTIAL = Pattern.compile("([^/]*)/(\\d{8}/[^/]*/s3/aws4_request)");
+    private static final Pattern CREDENTIAL = Pattern.compile("([^/]*)/(\\d{8}/[^/]*/(\\w+)/aws4_request)");
     private static final Pattern SPACES = Pattern.compile("[ \t]+");
     private static final String EMPTY_SHA256 = sha256("");
 
-    private final Identity identity;
+    private final AccessKeys.Key key;
     private final String scope;
     private final String time;
     private final byte[] signingKey;
     private String previous;
 
-    /** {@code time} is like {@code 20260131T235959Z}. Any region is accepted. */
-    SignatureV4(String credential, String time, Function<String, AccessKeys.Key> keys) {
+    /** {@code time} is like {@code 20260131T235959Z}. Any region is accepted; {@code service} is s3 or sts. */
+    SignatureV4(String credential, String time, String service, Function<String, AccessKeys.Key> keys) {
         Matcher parts = CREDENTIAL.matcher(credential);
-        if (!parts.matches() || !time.startsWith(parts.group(2).split("/")[0])) {
-            throw MALFORMED.because("the credential must be KEY/DATE/REGION/s3/aws4_request, with the request's date");
+        if (!parts.matches() || !time.startsWith(parts.group(2).split("/")[0]) || !parts.group(3).equals(service)) {
+            throw MALFORMED.because(
+                    "the credential must be KEY/DATE/REGION/" + service + "/aws4_request, with the request's date");
         }
-        AccessKeys.Key key = keys.apply(parts.group(1));
-        this.identity = key.identity();
+        this.key = keys.apply(parts.group(1));
         this.scope = parts.group(2);
         this.time = time;
         byte[] derived = ("AWS4" + key.secret()).getBytes(UTF_8);
@@ -55,8 +54,8 @@ public final class SignatureV4 {
         this.signingKey = derived;
     }
 
-    Identity identity() {
-        return identity;
+    AccessKeys.Key key() {
+        return key;
     }
 
     /** Checks the signature against {@code payload}, the declared digest of the body; reads none of the body. */

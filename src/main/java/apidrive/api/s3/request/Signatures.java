@@ -12,6 +12,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,11 +20,16 @@ import java.util.regex.Pattern;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Failure;
 import apidrive.common.problem.ProblemException;
+import apidrive.common.wire.Digest;
 import apidrive.directory.base.identity.Identity;
 import apidrive.directory.people.credential.AccessKeys;
+import com.google.common.base.Strings;
+import jakarta.servlet.http.HttpServletRequest;
 
 /** Authenticates S3 requests by their signature and its time, without reading a body. Thread-safe. */
 public final class Signatures {
+    private static final String S3 = "s3";
+    private static final String STS = "sts";
     private static final Duration MAX_SKEW = Duration.ofMinutes(15);  // as at AWS
     private static final Duration MAX_LIFETIME = Duration.ofDays(7);  // as at AWS, for version 4
     private static final Pattern V4 = Pattern.compile(SignatureV4.ALGORITHM
@@ -35,15 +41,15 @@ public final class Signatures {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** The client that signed a request. {@code chunks} checks signed chunks, which only version 4 has. */
-    public record Signer(Identity identity, Optional<SignatureV4> chunks) {
+    /** The key that signed a request. {@code chunks} checks signed chunks, which only version 4 has. */
+    public record Signer(AccessKeys.Key key, Optional<SignatureV4> chunks) {
     }
 
-    private final Function<String, Optional<AccessKeys.Key>> keys;
+    private final BiFunction<String, Optional<String>, Optional<AccessKeys.Key>> keys;
     private final InstantSource clock;
 
-    /** {@code keys} finds an access key by its id. */
-    public Signatures(Function<String, Optional<AccessKeys.Key>> keys, InstantSource clock) {
+    /** {@code keys} finds an access key by its id and any session token. */
+    public Signatures(BiFunction<String, Optional<String>, Optional<AccessKeys.Key>> keys, InstantSource clock) {
         this.keys = keys;
         this.clock = clock;
     }
@@ -52,14 +58,24 @@ public final class Signatures {
     public Optional<Signer> check(RequestHead head) {
         boolean isSigned = head.header("authorization").isPresent()
                 || head.parameters().keySet().stream().anyMatch(OF_SIGNATURE.asMatchPredicate());
-        return isSigned ? Optional.of(checkSigned(head)) : Optional.empty();
+        return isSigned ? Optional.of(inEitherCase(head, this::checkExactly)) : Optional.empty();
+    }
+
+    /** Whether a request is signed for STS. That signature is in a header, and always covers the body. */
+    public static boolean isForSts(HttpServletRequest request) {
+        return String.valueOf(request.getHeader("Authorization")).contains("/" + STS + "/aws4_request");
+    }
+
+    /** Returns the key that has signed a request {@linkplain #isForSts for STS}. */
+    public AccessKeys.Key checkForSts(RequestHead head, byte[] body) {
+        return inEitherCase(head, sent -> checkHeaderV4(sent, STS, Digest.of(body).toString())).key();
     }
 
     /** Returns the key that a presigned URL names, without checking its signature. This authenticates nothing. */
     public Optional<Identity> namedInUrl(RequestHead head) {
         return Optional.ofNullable(head.parameters().get("X-Amz-Credential")).map(text -> text.split("/", 2)[0])
-                .or(() -> Optional.ofNullable(head.parameters().get("AWSAccessKeyId"))).flatMap(keys)
-                .map(AccessKeys.Key::identity);
+                .or(() -> Optional.ofNullable(head.parameters().get("AWSAccessKeyId")))
+                .flatMap(id -> keys.apply(id, head.sessionToken())).map(AccessKeys.Key::identity);
     }
 
     /** The error for an access key that does not work. */
@@ -68,12 +84,12 @@ public final class Signatures {
                 "The access key is unknown, has ended, or was encrypted with another master key.");
     }
 
-    private Signer checkSigned(RequestHead head) {
+    private static Signer inEitherCase(RequestHead head, Function<RequestHead, Signer> check) {
         try {
-            return checkExactly(head);
+            return check.apply(head);
         } catch (S3Failure asReceived) {
             try {
-                return checkExactly(head.withOtherCaseOfCharset().orElseThrow(() -> asReceived));
+                return check.apply(head.withOtherCaseOfCharset().orElseThrow(() -> asReceived));
             } catch (S3Failure _) {
                 throw asReceived;
             }
@@ -89,31 +105,35 @@ public final class Signatures {
         }
         String header = head.header("authorization").filter(text -> text.startsWith("AWS"))
                 .orElseThrow(Signatures::unsigned);
-        return header.startsWith("AWS4") ? checkHeaderV4(head, parse(V4, header))
+        return header.startsWith("AWS4")
+                ? checkHeaderV4(head, S3, required(head.headers(), SignatureV4.PAYLOAD_HEADER))
                 : checkHeaderV2(head, parse(V2, header));
     }
 
     /** Checks the signature of a form's policy; returns empty if it has neither. Names of fields are in lower case. */
-    public Optional<Identity> checkForm(Map<String, String> fields) {
+    public Optional<AccessKeys.Key> checkForm(Map<String, String> fields) {
         if (!fields.containsKey("policy") && fields.keySet().stream().noneMatch(OF_SIGNATURE.asMatchPredicate())) {
             return Optional.empty();
         }
+        Optional<String> token = Optional.ofNullable(Strings.emptyToNull(fields.get(RequestHead.SESSION_TOKEN)));
         if (fields.containsKey("x-amz-credential")) {
-            SignatureV4 signature =
-                    new SignatureV4(fields.get("x-amz-credential"), required(fields, "x-amz-date"), this::key);
+            SignatureV4 signature = new SignatureV4(fields.get("x-amz-credential"), required(fields, "x-amz-date"), S3,
+                    id -> key(id, token));
             signature.checkText(required(fields, "policy"), required(fields, "x-amz-signature"));
-            return Optional.of(signature.identity());
+            return Optional.of(signature.key());
         }
-        AccessKeys.Key key = key(Optional.ofNullable(fields.get("awsaccesskeyid")).orElseThrow(Signatures::unsigned));
+        AccessKeys.Key key =
+                key(Optional.ofNullable(fields.get("awsaccesskeyid")).orElseThrow(Signatures::unsigned), token);
         SignatureV2.checkText(key, required(fields, "policy"), required(fields, "signature"));
-        return Optional.of(key.identity());
+        return Optional.of(key);
     }
 
-    private Signer checkHeaderV4(RequestHead head, Matcher header) {
-        SignatureV4 signature = new SignatureV4(header.group(1), TIME.format(requireRecentTime(head)), this::key);
-        signature.checkRequest(head, header.group(2), required(head.headers(), SignatureV4.PAYLOAD_HEADER),
-                header.group(3));
-        return new Signer(signature.identity(), Optional.of(signature));
+    private Signer checkHeaderV4(RequestHead head, String service, String payload) {
+        Matcher header = parse(V4, required(head.headers(), "authorization"));
+        SignatureV4 signature = new SignatureV4(header.group(1), TIME.format(requireRecentTime(head)), service,
+                id -> key(id, head.sessionToken()));
+        signature.checkRequest(head, header.group(2), payload, header.group(3));
+        return new Signer(signature.key(), Optional.of(signature));
     }
 
     private Signer checkQueryV4(RequestHead head) {
@@ -127,29 +147,30 @@ public final class Signatures {
         String payload = head.header(SignatureV4.PAYLOAD_HEADER)
                 .filter(_ -> signed.contains(SignatureV4.PAYLOAD_HEADER))
                 .orElse(query.getOrDefault("X-Amz-Content-Sha256", SignatureV4.UNSIGNED_PAYLOAD));
-        SignatureV4 signature = new SignatureV4(query.get("X-Amz-Credential"), TIME.format(start), this::key);
+        SignatureV4 signature = new SignatureV4(query.get("X-Amz-Credential"), TIME.format(start), S3,
+                id -> key(id, head.sessionToken()));
         signature.checkRequest(head, signed, payload, required(query, "X-Amz-Signature"));
-        return new Signer(signature.identity(), Optional.of(signature));
+        return new Signer(signature.key(), Optional.of(signature));
     }
 
     private Signer checkHeaderV2(RequestHead head, Matcher header) {
         requireRecentTime(head);
-        AccessKeys.Key key = key(header.group(1));
+        AccessKeys.Key key = key(header.group(1), head.sessionToken());
         String date = head.allHeaders().containsKey("x-amz-date") ? "" : head.headers().get("date");
         SignatureV2.checkRequest(key, head, date, header.group(2));
-        return new Signer(key.identity(), Optional.empty());
+        return new Signer(key, Optional.empty());
     }
 
     private Signer checkQueryV2(RequestHead head) {
         String expires = required(head.parameters(), "Expires");
         requireUnexpired(clock.instant().plus(MAX_SKEW), Instant.ofEpochSecond(seconds(expires)));
-        AccessKeys.Key key = key(head.parameters().get("AWSAccessKeyId"));
+        AccessKeys.Key key = key(head.parameters().get("AWSAccessKeyId"), head.sessionToken());
         SignatureV2.checkRequest(key, head, expires, required(head.parameters(), "Signature"));
-        return new Signer(key.identity(), Optional.empty());
+        return new Signer(key, Optional.empty());
     }
 
-    private AccessKeys.Key key(String id) {
-        return keys.apply(id).orElseThrow(Signatures::unknownKey);
+    private AccessKeys.Key key(String id, Optional<String> token) {
+        return keys.apply(id, token).orElseThrow(Signatures::unknownKey);
     }
 
     /** Returns the time of a request that is signed in its headers; throws if it is far from now. */

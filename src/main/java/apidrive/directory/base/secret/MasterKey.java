@@ -88,7 +88,7 @@ public final class MasterKey implements Seal {
             JWEObject jwe = JWEObject.parse(encrypted);
             jwe.decrypt(new DirectDecrypter(key));
             return Optional.of(jwe.getPayload().toString());
-        } catch (ParseException | JOSEException _) {
+        } catch (ParseException | JOSEException | RuntimeException _) {  // some malformed texts throw unchecked
             return Optional.empty();
         }
     }

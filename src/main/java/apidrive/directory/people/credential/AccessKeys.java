@@ -17,6 +17,7 @@ import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.identity.RecentSignIn;
 import apidrive.directory.base.secret.MasterKey;
 import apidrive.directory.base.secret.TokenText;
+import apidrive.directory.features.access.SessionPolicy;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 
@@ -38,8 +39,8 @@ public final class AccessKeys {
     private static final String BY_ID = FIND + "AND id = ? AND given_id IS NULL";
     private static final String BY_GIVEN_ID = FIND + "AND given_id = ?";
 
-    /** An access key, and the client that a signature with it authenticates. */
-    public record Key(Identity identity, String secret) {
+    /** An access key, and the client that a signature with it authenticates. Only a temporary one has a policy. */
+    public record Key(String id, Identity identity, String secret, Optional<SessionPolicy> policy) {
         /** Omits the secret, so that it is never logged. */
         @Override
         public String toString() {
@@ -119,7 +120,9 @@ public final class AccessKeys {
     }
 
     private Optional<Key> key(ResultSet row) throws SQLException {
-        Identity identity = Credentials.credential(row).identity();
-        return masterKey.decrypt(row.getString("encrypted_secret")).map(secret -> new Key(identity, secret));
+        Credential credential = Credentials.credential(row);
+        return masterKey.decrypt(row.getString("encrypted_secret")).map(secret -> new Key(
+                credential.givenId().orElse(credential.id().toString()), credential.identity(), secret,
+                Optional.empty()));
     }
 }

@@ -65,7 +65,7 @@ public final class ConfiguredKey {
             setUp();
         }
         return new Credentials(database).find(Credential.OF_SETTINGS)
-                .map(credential -> new AccessKeys.Key(credential.identity(), settings.secret()));
+                .map(credential -> new AccessKeys.Key(id, credential.identity(), settings.secret(), Optional.empty()));
     }
 
     private synchronized void setUp() {
