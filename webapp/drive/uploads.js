@@ -1,8 +1,9 @@
-// The queue of uploads. An item is {file, name, space, path, questions, upload, size, sent, state, waiting, note,
-// failure}; its state is queued, busy, asking, done, skipped or failed.
+// The queue of uploads. An item is {file, name, space, path, batch, questions, upload, size, sent, state, waiting,
+// note, failure}; its state is queued, busy, asking, done, skipped or failed.
 
 import { urlOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
+import { sendBatch, takeBatch } from '../shared/transfer/batch.js';
 import { Questions } from '../shared/transfer/conflict.js';
 import { UNREADABLE, droppedTree, fileInput, onDrop, withoutSystemFiles } from '../shared/transfer/drop.js';
 import { Conflict, FileUpload, TRANSIENT } from '../shared/transfer/file-upload.js';
@@ -11,7 +12,7 @@ import { t } from '../shared/language.js';
 import { pathWarning } from '../shared/names.js';
 import { cleanUp } from '../shared/transfer/unfinished.js';
 import { retryDelay } from '../shared/transfer/upload.js';
-import { PUBLIC, account } from './account.js';
+import { PUBLIC, account, may } from './account.js';
 import { loadKeys } from './crypto/keyring.js';
 import { uploadEncryption } from './encrypted.js';
 import { createTray, isUnfinished, total } from './tray.js';
@@ -53,6 +54,7 @@ export function createUploads({ tray, currentFolder, onChange, onStored }) {
       name: path,
       space: folder.Space,
       path: folder.Path + path,
+      batch: may('read', folder) && folder.Space,
       questions,
       size: file?.size ?? 0,
       warning: pathWarning(path),
@@ -80,8 +82,28 @@ export function createUploads({ tray, currentFolder, onChange, onStored }) {
 
   function advance() {
     while (running < MAX_CONCURRENT && queue.length > 0) {
-      run(queue.shift());
+      start(takeBatch(queue));
     }
+  }
+
+  async function start(some) {
+    running++;
+    some.forEach(begin);
+    if (some.length > 1) {
+      await sendBatch(some.map(({ upload }) => upload), targetOf(some[0].space));
+    }
+    for (const item of some) {
+      await run(item);
+    }
+    running--;
+    advance();
+  }
+
+  function begin(item) {
+    // Encryption adds a few bytes, so `done` may exceed the size.
+    item.upload ??= new FileUpload(item, targetOf(item.space),
+      ({ done, waiting }) => update(item, { sent: Math.min(done, item.size), waiting }));
+    update(item, { state: 'busy' });
   }
 
   async function run(item) {
@@ -89,11 +111,6 @@ export function createUploads({ tray, currentFolder, onChange, onStored }) {
       update(item, { state: 'failed', note: UNREADABLE });
       return;
     }
-    // Encryption adds a few bytes, so `done` may exceed the size.
-    item.upload ??= new FileUpload(item, targetOf(item.space),
-      ({ done, waiting }) => update(item, { sent: Math.min(done, item.size), waiting }));
-    running++;
-    update(item, { state: 'busy' });
     try {
       await item.upload.run();
       update(item, { state: 'done', sent: item.size, note: noteOf(item) });
@@ -105,8 +122,6 @@ export function createUploads({ tray, currentFolder, onChange, onStored }) {
         update(item, failed(failure));
       }
     }
-    running--;
-    advance();
   }
 
   /** The other files go on meanwhile. */

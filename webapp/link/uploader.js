@@ -1,6 +1,7 @@
 // Uploads files and folders to the current folder. Uploads continue if the user opens another folder.
 
 import { el } from '../shared/dom.js';
+import { sendBatch, takeBatch } from '../shared/transfer/batch.js';
 import { Questions } from '../shared/transfer/conflict.js';
 import { UNREADABLE, droppedTree, fileInput, onDrop, systemFilesText,
   withoutSystemFiles } from '../shared/transfer/drop.js';
@@ -26,7 +27,8 @@ const receivers = new WeakMap(); // upload handlers, by the file input of their 
 const mayResume = loadSession().then(mayUpload, () => false);
 let sender = null; // the field with the name of the person, once a page asks for it
 let queue = [];
-let running = 0;
+let running = 0; // requests
+let unfinished = 0; // files that have left the queue
 
 onDrop(async (transfer) => receivers.get(document.getElementById('share-input'))?.(await droppedTree(transfer)));
 addEventListener('beforeunload', (event) => {
@@ -73,6 +75,7 @@ export function uploader(url, rights, label, onAdded) {
       name: path,
       path: isFolder ? path : '',
       url,
+      batch: isFolder && rights.includes('read') && url,
       questions,
       onAdded,
       list,
@@ -114,20 +117,38 @@ function enqueue(upload) {
 async function advance() {
   const isResumable = await mayResume;
   while (running < MAX_CONCURRENT && queue.length > 0 && hasSender()) {
-    start(queue.shift(), isResumable);
+    start(takeBatch(queue), isResumable);
   }
 }
 
-async function start(upload, isResumable) {
+async function start(uploads, isResumable) {
+  const target = { url: uploads[0].url, mayResume: isResumable, isLink: true, sender: sender?.control.value };
+  running++;
+  unfinished += uploads.length;
+  uploads.forEach((upload) => begin(upload, target));
+  if (uploads.length > 1) {
+    await sendBatch(uploads.map(({ transfer }) => transfer), target);
+  }
+  for (const upload of uploads) {
+    await run(upload);
+    unfinished--;
+    summarize(upload.list);
+  }
+  running--;
+  advance();
+}
+
+function begin(upload, target) {
   if (!upload.row) {
     upload.row = new Row(upload.name, upload.file.size);
     upload.list.rows.prepend(upload.row.root);
   }
-  const { url, row } = upload;
-  running++;
-  const target = { url, mayResume: isResumable, isLink: true, sender: sender?.control.value };
+  const { row } = upload;
   upload.transfer ??= new FileUpload(upload, target, ({ done, waiting }) => row.advance(done, waiting));
   row.advance(0, null);
+}
+
+async function run(upload) {
   await upload.transfer.run().then(() => finish(upload), (failure) => {
     if (failure instanceof Conflict) {
       ask(upload, failure);
@@ -135,9 +156,6 @@ async function start(upload, isResumable) {
       fail(upload, failure);
     }
   });
-  running--;
-  summarize(upload.list);
-  advance();
 }
 
 /** The other files go on meanwhile. */
@@ -167,7 +185,7 @@ function finish({ file, path, transfer, row, onAdded, list }) {
 
 /** Counts the files if there are more than the list shows, or if system files were left out. */
 function summarize({ summary, done, systemFiles }) {
-  const waiting = queue.length + running;
+  const waiting = queue.length + unfinished;
   summary.hidden = done + waiting <= MAX_ROWS && systemFiles === 0;
   summary.textContent = [
     t('{count, plural, one {# file} other {# files}} added', { count: done }),

@@ -19,6 +19,12 @@ const DATE_PRECISION_MS = 1_000; // of the header Date
 /** The statuses after which a request is worth repeating. */
 export const TRANSIENT = [408, 429, 502, 503, 504];
 
+/** The header fields of every request to a target. */
+export const headersOf = ({ sender }) => ({
+  Accept: 'application/json',
+  ...(sender && { 'Apidrive-Sender': encodeURIComponent(sender) }),
+});
+
 /** Omits a date that the server would refuse. */
 function dateHeader(file) {
   const date = new Date(file.lastModified);
@@ -62,6 +68,7 @@ export class FileUpload {
   #wasSentWhole = false; // although it could be resumable
   #resumable;
   #uploaded; // the last status of the resumable upload
+  #batchResult; // stands for the answer to the next write
 
   /**
    * `item` is {file, path, tag}; `tag` is the ETag of the file that it may replace, if any. Calls `onProgress` like
@@ -102,11 +109,25 @@ export class FileUpload {
     this.#tag = undefined;
   }
 
+  /** Returns the next write as a part for batch.js. Throws if the file cannot be read or encrypted. */
+  async toPart() {
+    await this.#prepare();
+    const file = this.#file;
+    return {
+      path: encodePath(await this.#storedPath(this.path)),
+      headers: this.#headers(),
+      bytes: await (file instanceof Blob ? file : await sliceOf(file, 0, file.size)).arrayBuffer(),
+      signal: this.#gate.signal,
+      progress: (done) => this.#onProgress({ done, waiting: null }),
+      settle: (result) => {
+        this.#batchResult = result;
+      },
+    };
+  }
+
   /** Resolves once the file is stored. Throws Conflict, another HttpError, Failure or Cancelled. */
   async run() {
-    if (!this.#file) {
-      await this.#prepare();
-    }
+    await this.#prepare();
     for (let isStored = false; !isStored;) {
       isStored = await this.#write().then(() => true, (refusal) => this.#adapt(refusal))
         .catch((problem) => this.#backOff(problem)) === true;
@@ -117,24 +138,35 @@ export class FileUpload {
   }
 
   async #prepare() {
-    this.#file = this.#item.file;
+    if (this.#file) {
+      return;
+    }
     if (this.#target.encrypt && !this.path.endsWith('/')) {
-      await requireReadable(this.#file);
-      this.#file = await this.#target.encrypt.file(this.#file, this.path, this.#gate.signal);
+      await requireReadable(this.#item.file);
+      this.#file = await this.#target.encrypt.file(this.#item.file, this.path, this.#gate.signal);
+    } else {
+      this.#file = this.#item.file;
     }
     this.#isResumable = this.#target.mayResume && this.#file.size > MAX_SINGLE_REQUEST_BYTES;
   }
 
-  async #write() {
-    const file = this.#file;
-    if (this.path.endsWith('/')) {
-      return this.#send('PUT', '');
-    }
-    const headers = {
-      'Content-Type': file.type || 'application/octet-stream',
+  #headers() {
+    return {
+      'Content-Type': this.#file.type || 'application/octet-stream',
       ...dateHeader(this.#item.file),
       ...(this.#tag ? { 'If-Match': this.#tag } : { 'If-None-Match': '*' }),
     };
+  }
+
+  async #write() {
+    const file = this.#file;
+    if (this.#batchResult) {
+      return this.#useBatchResult();
+    }
+    if (this.path.endsWith('/')) {
+      return this.#send('PUT', '');
+    }
+    const headers = this.#headers();
     // a refusal that comes before the body is sent can look like a broken connection
     if (file.size > MAX_SINGLE_REQUEST_BYTES || this.#failures > 0) {
       const check = await this.#send('PUT', `?check&size=${file.size}`, headers);
@@ -153,6 +185,16 @@ export class FileUpload {
     }
     return this.#send('PUT', `?root=${object.split('/').at(-1)}`, { ...headers, ...(key && { 'Apidrive-Key': key }) },
       null, { workMs: file.size / HASHED_BYTES_PER_MS });
+  }
+
+  #useBatchResult() {
+    const { Status, Body } = this.#batchResult;
+    this.#batchResult = null;
+    this.#gate.signal.throwIfAborted();
+    if (Status >= 300) {
+      throw httpError(Status, JSON.stringify(Body));
+    }
+    this.storedTag = Body.ETag;
   }
 
   /** A file that goes to the object store tries one request, then parts: an object would be written as chunks. */
@@ -239,8 +281,7 @@ export class FileUpload {
 
   async #send(method, query, headers = {}, body = null, options = {}) {
     const url = this.#target.url + encodePath(await this.#storedPath(this.path)) + query;
-    const sender = this.#target.sender && { 'Apidrive-Sender': encodeURIComponent(this.#target.sender) };
-    const request = await transmit(method, url, { Accept: 'application/json', ...sender, ...headers }, body, {
+    const request = await transmit(method, url, { ...headersOf(this.#target), ...headers }, body, {
       signal: this.#gate.signal,
       ...options,
     });

@@ -74,6 +74,26 @@ class FilesPageSpeed {
                 done();
               }
             }, 50);""";
+    private static final String COUNT_REQUESTS = """
+            return performance.getEntriesByType('resource').filter(({ name }) => name.includes('/api/')).length""";
+
+    /** Real time and processor times, in milliseconds. This JVM runs both the node and the client. */
+    private record Usage(long millis, long java, long chromium) {
+        static Usage now() {
+            long chromium = ProcessHandle.current().descendants()
+                    .filter(child -> child.info().command().orElse("").contains("chrom"))
+                    .mapToLong(Usage::processorMillis).sum();
+            return new Usage(System.nanoTime() / 1_000_000, processorMillis(ProcessHandle.current()), chromium);
+        }
+
+        Usage since(Usage start) {
+            return new Usage(millis - start.millis, java - start.java, chromium - start.chromium);
+        }
+
+        private static long processorMillis(ProcessHandle process) {
+            return process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis();
+        }
+    }
 
     @TempDir
     Path folder;
@@ -91,6 +111,17 @@ class FilesPageSpeed {
             print("open a folder of 10,000 files, ms", open(browser));
             print("time between frames while scrolling, ms", ((List<?>) browser.driver.executeAsyncScript(SCROLL))
                     .stream().map(millis -> ((Number) millis).doubleValue()).toList());
+        }
+    }
+
+    @Test
+    void measureUpload() throws IOException {
+        try (TestNode node = TestNode.startDurable(Map.of());
+                PageBrowser browser = new PageBrowser(folder)) {
+            TestClient ada = invite(administrator(node), "ada");
+            ada.status("PUT", FILES + "ada/first/");
+            signIn(node, browser);
+
             print("upload of 1,000 files, relative to the rate of the client", upload(node, ada, browser));
         }
     }
@@ -163,14 +194,19 @@ class FilesPageSpeed {
             ada.status("PUT", FILES + "ada/browser" + round + "/");
             browser.open(node.uri("/drive/?" + round + "#files/ada/browser" + round + "/"));
             browser.awaitText("browser" + round);
-            long start = System.nanoTime();
+            browser.driver.executeScript("performance.setResourceTimingBufferSize(10_000)");
+            Usage start = Usage.now();
             browser.choose("#upload-folder", files);
             browser.driver.executeAsyncScript(AWAIT_UPLOADS);
-            long between = System.nanoTime();
+            Usage between = Usage.now();
             Cli.Run copy = Cli.run("cp", "-r", files, "drive:/client" + round, "--server", node.uri(""),
                     "--token-file", token);
             assertThat(copy.code()).as(copy.err()).isZero();
-            ratios.add((double) (System.nanoTime() - between) / (between - start));
+            Usage ofClient = Usage.now().since(between);
+            Usage ofBrowser = between.since(start);
+            System.out.println("client: " + ofClient + "; browser: " + ofBrowser + ", requests: "
+                    + browser.driver.executeScript(COUNT_REQUESTS));
+            ratios.add((double) ofClient.millis() / ofBrowser.millis());
         }
         return ratios.subList(1, UPLOAD_ROUNDS);
     }

@@ -32,7 +32,6 @@ import apidrive.drive.upload.Upload;
 import apidrive.http.Answer;
 import apidrive.http.Conditions;
 import apidrive.http.Drives;
-import apidrive.http.LazyBody;
 import apidrive.http.MetadataHeaders;
 import apidrive.http.RequestScope;
 import apidrive.http.UploadRequest;
@@ -174,7 +173,7 @@ public abstract class FileRoutes implements Handler {
     static Upload upload(FileRequest request) {
         HttpServletRequest http = request.http();
         UploadRequest sent = UploadRequest.of(http, "");  // the path gives the name, not Content-Disposition
-        return new Upload(new LazyBody(http), sent.length(), sent.label().withFileName(request.path().name()),
+        return new Upload(UploadBatch.body(http), sent.length(), sent.label().withFileName(request.path().name()),
                 MetadataHeaders.read(http), UploadPreconditions.ofSha256(sent.condition().expected()),
                 StatHeaders.read(http));
     }

@@ -75,7 +75,8 @@ public final class FilesHandler extends FileRoutes {
             FileRequest request = sent.has("at") ? sent.withPresentName() : resolveId(sent.withPresentName(), drive);
             Answer answer = switch (http.getMethod()) {
                 case "PUT" -> put(request, drive, isPublic ? shownSecret : null);
-                case "POST" -> change(request, drive, shownSecret);
+                case "POST" -> request.has("batch") ? UploadBatch.answer(request, this::answer)
+                        : change(request, drive, shownSecret);
                 case "PATCH" -> resumable.append(request, drive);
                 case "DELETE" -> request.has("upload") ? resumable.abort(request, drive) : delete(request, drive);
                 default -> request.has("upload") ? resumable.describe(request, drive) : get(request, drive);
@@ -246,7 +247,7 @@ public final class FilesHandler extends FileRoutes {
             return opening.address(request, drive);
         }
         throw MALFORMED.because("the query needs one of the parameters move, copy, trash, restore, rewind, touch, "
-                + "restrict, unrestrict, lock, unlock, address and zip");
+                + "restrict, unrestrict, lock, unlock, address, batch and zip");
     }
 
     private static FilePath restore(FileRequest request, Drive drive) {

@@ -75,7 +75,7 @@ public final class LinkHandler extends FileRoutes {
     /** Answers a request whose path begins with {@code route} in place of {@code /s}. */
     public Answer answer(HttpServletRequest http, String route) throws IOException {
         FilePath inLink = FileUrl.path(http, route);  // the first segment is the secret, so space() returns it
-        if (http.getMethod().equals("POST")) {
+        if (http.getMethod().equals("POST") && !FileUrl.query(http).containsKey("batch")) {
             return unlock(links.open(inLink.space()), http);
         }
         return visit(inLink, http, (link, drive) -> {
@@ -89,6 +89,7 @@ public final class LinkHandler extends FileRoutes {
             FileRequest request = resolveId(new FileRequest(http, shared.resolve(inLink.toString())), drive);
             return switch (http.getMethod()) {
                 case "PUT" -> put(request, drive);
+                case "POST" -> UploadBatch.answer(request, put -> answer(put, route));
                 case "DELETE" -> delete(request, shared, drive);
                 default -> request.has("info") ? request.answer(info(link, request.path(), drive))
                         : get(request, link, drive);
@@ -172,7 +173,7 @@ public final class LinkHandler extends FileRoutes {
     /** Exchanges the password for a cookie, because a page cannot add a header to image requests and downloads. */
     private Answer unlock(Links.Open link, HttpServletRequest http) throws IOException {
         if (!FileUrl.query(http).containsKey("unlock")) {
-            throw MALFORMED.because("POST needs the parameter unlock; add files with PUT");
+            throw MALFORMED.because("POST needs the parameter unlock or batch; add a file with PUT");
         }
         if (link.cookie().isEmpty()) {
             throw MALFORMED.because("this link has no password");

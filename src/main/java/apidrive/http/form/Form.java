@@ -9,12 +9,14 @@ import java.net.URLDecoder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.http.Bodies;
+import apidrive.http.ProblemAnswers;
 import apidrive.http.UploadRequest;
 import jakarta.servlet.http.HttpServletRequest;
 
@@ -58,6 +60,16 @@ public final class Form {
     public static Form readUpToPartNamedFile(String contentType, InputStream body) throws IOException {
         Document fields = new Document();
         return new Form(fields, MultipartReader.readStandard(contentType, body, fields, false));
+    }
+
+    /** Reads the header and the bytes of up to 100 parts. Throws MALFORMED, UNSUPPORTED_MEDIA_TYPE and TOO_LARGE. */
+    public static <T> List<T> readParts(HttpServletRequest request, int maxBytes, BiFunction<Document, byte[], T> part)
+            throws IOException {
+        String type = String.valueOf(request.getHeader("Content-Type"));
+        if (!LowerCase.of(type).startsWith("multipart/")) {
+            throw ProblemAnswers.wrongType(request);
+        }
+        return MultipartReader.readAll(type, Bodies.read(request.getInputStream(), -1, maxBytes), part);
     }
 
     /** Reads the query of the URL. Unlike {@code getParameter}, this leaves the body unread. Throws MALFORMED. */

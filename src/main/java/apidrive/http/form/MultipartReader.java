@@ -5,10 +5,14 @@ import static apidrive.common.problem.Problem.TOO_LARGE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -75,6 +79,18 @@ final class MultipartReader {
         MultipartReader reader = new MultipartReader(fields, fileNameMarksFile);
         reader.tokens.parseHeadless(in, contentType);
         return reader.readUpToFile().or(reader::emptyFile);
+    }
+
+    static <T> List<T> readAll(String contentType, byte[] body, BiFunction<Document, byte[], T> part)
+            throws IOException {
+        boundary(contentType);
+        MultipartReader reader = new MultipartReader(new Document(), false);
+        reader.tokens.parseHeadless(new ByteArrayInputStream(body), contentType);
+        List<T> all = new ArrayList<>();
+        for (Optional<Document> header = reader.nextPart(); header.isPresent(); header = reader.nextPart()) {
+            all.add(part.apply(header.get(), reader.tokens.getInputStream().readAllBytes()));
+        }
+        return all;
     }
 
     /** An empty part without a header is the file only in a form that has no other: Cloudstrype's empty chunk. */

@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
 import apidrive.api.pages.proxy.FaultProxy;
 import apidrive.api.pages.proxy.TcpProxy;
+import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
@@ -319,6 +321,80 @@ class DriveUploadsIT extends PageFixture {
         }
         assertThat(mara.read(FILES + "Lost/")).contains("small.bin", "large.bin")
                 .doesNotContain("(2)", "\"Version\":2");
+    }
+
+    @Test
+    void small_files_share_a_request_and_an_unreadable_one_fails_alone() throws IOException {
+        Path dated = Files.setLastModifiedTime(file("für 100%.bin", 9_000, 1), FileTime.fromMillis(86_400_000));
+        Path gone = file("gone.bin", 1_000, 2);
+        List<String> writes = new CopyOnWriteArrayList<>();
+        try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
+            open(proxy.uri("/"), "Together");
+            browser.awaitText("This folder is empty");
+            proxy.inject((exchange, _) -> {  // the page reads no file before it has its keys
+                FaultProxy.answer(exchange, 502, new byte[0]);
+                return true;
+            });
+            browser.choose("#upload-files", dated, gone, file("empty.bin", 0, 3));
+            Files.delete(gone);
+
+            proxy.inject((exchange, _) -> {
+                if (!exchange.getRequestMethod().equals("GET")) {
+                    writes.add(exchange.getRequestURI().toString());
+                }
+                return false;
+            });
+
+            assertThat(awaitTray("1 file not uploaded")).contains("2 files uploaded", "This cannot be read");
+        }
+        assertThat(writes).filteredOn(url -> !url.contains("gone.bin")).containsExactly(FILES + "?batch");
+        Reply stored = mara.get(FILES + "Together/f%C3%BCr%20100%25.bin");
+        assertThat(stored.bytes()).isEqualTo(Files.readAllBytes(dated));
+        assertThat(stored.header("Apidrive-Modified-At")).isEqualTo("1970-01-02T00:00:00Z");
+    }
+
+    @Test
+    void a_lost_answer_to_a_batch_through_a_link_stores_no_file_twice() throws IOException {
+        mara.status("PUT", FILES + "Batch/");
+        String link = createLink(mara, "mara/Batch/", "Rights", List.of("read", "add"));
+        AtomicLong batches = new AtomicLong();
+        try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
+            browser.clearLogsAndOpen(proxy.uri(link));
+            browser.awaitText("Add files");
+            proxy.inject((exchange, body) -> {
+                boolean isBatch = "batch".equals(exchange.getRequestURI().getQuery());
+                if (isBatch) {
+                    batches.incrementAndGet();
+                    proxy.forward(exchange, body);
+                    FaultProxy.answer(exchange, 502, new byte[0]);
+                }
+                return isBatch;
+            });
+
+            browser.choose("#share-input", file("a.bin", 1_000, 1), file("b.bin", 2_000, 2));
+
+            browser.awaitText("Added · 1 kB");
+            browser.awaitText("Added · 2 kB");
+        }
+        assertThat(batches).hasValue(1);
+        assertThat(mara.get(FILES + "Batch/").all("Entries.Version")).containsExactly("1", "1");
+    }
+
+    @Test
+    void cancelling_one_file_of_a_batch_sends_the_others() throws IOException {
+        try (FaultProxy proxy = new FaultProxy(node.uri(""))) {
+            open(proxy.uri("/"), "Cancelled");
+            AtomicLong batches = new AtomicLong();
+            proxy.inject((exchange, _) -> "batch".equals(exchange.getRequestURI().getQuery())
+                    && batches.incrementAndGet() > 0);  // never answers
+            browser.choose("#upload-files", file("kept.bin", 1_000, 1), file("dropped.bin", 1_000, 2));
+            browser.await("the batch", () -> batches.get() > 0);
+
+            browser.click("Cancel upload: dropped.bin");
+
+            awaitTray("1 file uploaded");
+        }
+        assertThat(mara.get(FILES + "Cancelled/").all("Entries.Name")).containsExactly("kept.bin");
     }
 
     @Test

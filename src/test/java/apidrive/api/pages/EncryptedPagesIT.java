@@ -81,11 +81,17 @@ class EncryptedPagesIT extends PageFixture {
         Path empty = Files.createDirectory(folder.resolve("secret-empty"));
         List.of("dragEnter", "dragOver", "drop").forEach(step -> drag(step, empty));
         browser.awaitText("2 folders · 1 file");
+        Path batch = Files.createDirectory(folder.resolve("secret-folder"));
+        Files.writeString(batch.resolve("secret-one.txt"), "secret-text 1");
+        Files.writeString(batch.resolve("secret-two.txt"), "secret-text 2");
+        browser.choose("#upload-folder", batch);
+        browser.awaitText("2 files uploaded");
 
         Computer computer = Computer.login(folder, node.uri(""), "mara");
         computer.ok(computer.encryption(PASSWORD, "unlock"));
         Path copy = folder.resolve("copy");
         computer.ok("sync", "drive:/", copy);
+        assertThat(copy.resolve("secret-folder/secret-two.txt")).hasContent("secret-text 2");
         assertThat(copy.resolve("secret-folder/secret-letter.txt")).hasContent("secret-text again");
         assertThat(Files.mismatch(copy.resolve("secret-large.bin"), large)).isEqualTo(-1);
         Path reply = file("secret-reply.bin", 3 * CHUNK + 1, 2);
