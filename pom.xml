@@ -781,6 +781,10 @@
               <mainClass>apidrive.app.launch.Main</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
+            <manifestEntries>
+              <!-- For the call of execve in MainRestart -->
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+            </manifestEntries>
           </archive>
           <webResources>
             <resource>

@@ -28,6 +28,6 @@ if [ "${1:-}" = health ]; then
   fi
   [[ $status == *' 200 '* ]]
 else
-  # The heap gets half of the container's memory; the rest is for threads, buffers and compiled code.
+  # The heap may grow to half of the container's memory; the rest is for threads, buffers and compiled code.
   exec java -XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -jar /usr/share/apidrive/apidrive.war serve "$@"
 fi

@@ -33,6 +33,7 @@ public final class Main {
     }
 
     public static void main(String[] args) throws Exception {
+        MainRestart.restartIfNeeded(args.length == 0 ? "" : args[0]);
         if (System.getProperty("java.util.logging.SimpleFormatter.format") == null) {
             System.setProperty("java.util.logging.SimpleFormatter.format", LOG_FORMAT);
         }
@@ -43,9 +44,6 @@ public final class Main {
             deleteStaleFolders(temporary);
             Path unpacked = Files.createTempDirectory(temporary, FOLDER_PREFIX + ProcessHandle.current().pid() + "-");
             Runtime.getRuntime().addShutdownHook(new Thread(() -> deleteAfterHooks(unpacked.toFile())));
-            if (MainRestart.isNeeded(args)) {
-                System.exit(MainRestart.run(unpacked));
-            }
             run(war, unpacked, args);
         } catch (IOException e) {
             System.err.println("apidrive: cannot unpack the program into " + temporary + " (" + e + "). If that disk "

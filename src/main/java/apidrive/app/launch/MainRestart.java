@@ -1,58 +1,89 @@
 package apidrive.app.launch;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 
 /**
- * Runs the commands that copy files in a second JVM if the first has no locale, as under cron. On Linux, such a JVM
- * can only name files in ASCII, and no supported option changes that (JEP 400). Like {@link Main}, uses only the JDK.
+ * Starts the JVM again, with settings that Java reads only at its start. The new JVM replaces this one (execve), so
+ * the process keeps its id, its signals and its open files. Works only on Linux. Like {@link Main}, uses only the JDK.
  */
 final class MainRestart {
-    private static final Set<String> COMMANDS = Set.of("cp", "sync", "import");
+    private static final Set<String> COPYING_COMMANDS = Set.of("cp", "sync", "import");
     private static final String ASCII = "ANSI_X3.4-1968";
     private static final String LOCALE = "C.UTF-8";
+    private static final String ARENAS = "MALLOC_ARENA_MAX";  // glibc would keep eight pools for each processor
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
-    private static final Path SHELL = Path.of("/bin/sh");
 
     private MainRestart() {
     }
 
-    /** Whether a restart is needed and possible. Always false in the second JVM, even if the locale is missing. */
-    static boolean isNeeded(String[] args) {
-        return args.length > 0 && COMMANDS.contains(args[0]) && ASCII.equals(System.getProperty("native.encoding"))
-                && !LOCALE.equals(System.getenv("LC_ALL")) && Files.exists(COMMAND_LINE) && Files.exists(SHELL);
-    }
-
-    /** Writes a script into the folder, runs it, and returns the exit code of the second JVM. */
-    static int run(Path folder) throws IOException, InterruptedException {
-        Path script = Files.writeString(folder.resolve("restart"), script(), ISO_8859_1);
-        ProcessBuilder builder = new ProcessBuilder(SHELL.toString(), script.toString()).inheritIO();
-        builder.environment().put("LC_ALL", LOCALE);
-        Process second = builder.start();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            second.destroy();
-            second.onExit().join();
-        }));
-        return second.waitFor();
-    }
-
-    /** Repeats the command line byte for byte. This JVM can neither read nor pass on arguments outside ASCII. */
-    private static String script() throws IOException {
-        String process = "/proc/" + ProcessHandle.current().pid();
-        String[] words = Files.readString(COMMAND_LINE, ISO_8859_1).split("\0", -1);
-        StringBuilder script = new StringBuilder("exec ").append(quote(System.getProperty("java.home") + "/bin/java"));
-        for (int i = 1; i < words.length - 1; i++) {  // the last word, too, ends in a zero byte
-            // The second JVM inherits no open files, such as that of --token-file <(command).
-            script.append(' ').append(quote(words[i].replaceFirst("(?<=^|=)/(dev|proc/self)/fd/", process + "/fd/")));
+    /**
+     * Gives {@code serve} its {@linkplain MainMemory memory options}, and the commands that copy files a locale:
+     * without one, as under cron, Java can only name files in ASCII (JEP 400). Returns if no restart is needed or
+     * possible.
+     */
+    static void restartIfNeeded(String command) {
+        if (!Files.exists(COMMAND_LINE)) {
+            return;
         }
-        return script.toString();
+        if (command.equals("serve")) {
+            List<String> options = MainMemory.options(ManagementFactory.getRuntimeMXBean().getInputArguments(),
+                    Runtime.getRuntime().maxMemory(), Runtime.getRuntime().availableProcessors());
+            if (!options.isEmpty()) {
+                restart(options, ARENAS, System.getenv().getOrDefault(ARENAS, "2"));
+            }
+        } else if (COPYING_COMMANDS.contains(command) && ASCII.equals(System.getProperty("native.encoding"))
+                && !LOCALE.equals(System.getenv("LC_ALL"))) {
+            restart(List.of(), "LC_ALL", LOCALE);
+        }
     }
 
-    private static String quote(String word) {
-        return "'" + word.replace("'", "'\\''") + "'";
+    /** Repeats the command line and the environment byte for byte, because Java may be unable to decode them. */
+    @SuppressWarnings("restricted")  // the WAR's manifest allows native access
+    private static void restart(List<String> options, String variable, String value) {
+        try (Arena arena = Arena.ofConfined()) {
+            List<String> words = read(COMMAND_LINE);
+            words.addAll(1, options);
+            List<String> environment = read(COMMAND_LINE.resolveSibling("environ"));
+            environment.removeIf(entry -> entry.startsWith(variable + "="));
+            environment.add(variable + "=" + value);
+            Linker linker = Linker.nativeLinker();
+            linker.downcallHandle(linker.defaultLookup().findOrThrow("execve"),
+                    FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS)).invoke(
+                    arena.allocateFrom(System.getProperty("java.home") + "/bin/java"), toArray(words, arena),
+                    toArray(environment, arena));
+            throw new IOException("execve failed");
+        } catch (Throwable e) {
+            System.err.println("apidrive: cannot start Java again, and continues without that: " + e);
+        }
+    }
+
+    /** Reads strings that each end in a zero byte. */
+    private static List<String> read(Path file) throws IOException {
+        List<String> strings = new ArrayList<>(List.of(Files.readString(file, ISO_8859_1).split("\0", -1)));
+        strings.removeLast();
+        return strings;
+    }
+
+    /** Returns a C array of strings. Its last pointer stays null. */
+    private static MemorySegment toArray(List<String> strings, Arena arena) {
+        MemorySegment array = arena.allocate(ADDRESS, strings.size() + 1L);
+        for (int i = 0; i < strings.size(); i++) {
+            array.setAtIndex(ADDRESS, i, arena.allocateFrom(strings.get(i), ISO_8859_1));
+        }
+        return array;
     }
 }

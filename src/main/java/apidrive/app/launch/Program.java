@@ -11,6 +11,7 @@ import apidrive.client.ApiDriveCommand;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.ConfigException;
+import apidrive.common.os.QuickCompiler;
 import apidrive.common.tls.HelloExtensions;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;

@@ -76,6 +76,7 @@ final class ServeCommand {
             JettyServer server = new JettyServer(war, unpacked, config, jobs);
             server.start();
             IdleMemory.release();
+            jobs.start(new IdleMemory());
             PrintWriter out = parsed.commandSpec().commandLine().getOut();
             out.println("API Drive serves at " + server.url());
             config.protocols().ports().forEach((port, protocols) -> out.println("Port " + port + ": "

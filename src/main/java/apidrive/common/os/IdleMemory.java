@@ -1,28 +1,57 @@
 package apidrive.common.os;
 
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.time.Instant;
 
+import apidrive.common.job.Job;
 import com.sun.management.HotSpotDiagnosticMXBean;
 
-/** Returns free memory to the system, because starting needs several times as much as running. */
-public final class IdleMemory {
-    private static final Duration IDLE_COLLECTION = Duration.ofMinutes(1);
-    private static final int MIN_FREE_PERCENT = 10;  // of the heap after a collection
-    private static final int MAX_FREE_PERCENT = 30;
+/**
+ * Returns free heap to the system when the process has become idle. At work, the heap keeps Java's usual reserve:
+ * without it, the collector took a fifth of the processor time. Only for a JVM that runs nothing but API Drive.
+ */
+public final class IdleMemory implements Job {
+    private static final Duration INTERVAL = Duration.ofSeconds(30);
+    private static final Duration MAX_IDLE_WORK = INTERVAL.dividedBy(10);  // processor time
+    private static final String MIN_FREE = "MinHeapFreeRatio";
+    private static final String MAX_FREE = "MaxHeapFreeRatio";
+    private static final String IDLE_FREE_PERCENT = "10";  // of the heap after the collection
 
-    private IdleMemory() {
+    private Duration worked = Duration.ZERO;
+    private long idleHeapBytes;
+
+    /** Collects all garbage now, and shrinks the heap. */
+    public static void release() {
+        HotSpotDiagnosticMXBean java = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        String min = java.getVMOption(MIN_FREE).getValue();
+        String max = java.getVMOption(MAX_FREE).getValue();
+        java.setVMOption(MIN_FREE, "0");  // first, because it must never exceed the other
+        java.setVMOption(MAX_FREE, IDLE_FREE_PERCENT);
+        System.gc();
+        java.setVMOption(MAX_FREE, max);
+        java.setVMOption(MIN_FREE, min);
     }
 
-    /** Releases free memory now, and later whenever the process is idle. */
-    public static void release() throws IOException {
-        HotSpotDiagnosticMXBean virtualMachine = ManagementFactory.newPlatformMXBeanProxy(
-                ManagementFactory.getPlatformMBeanServer(), "com.sun.management:type=HotSpotDiagnostic",
-                HotSpotDiagnosticMXBean.class);
-        virtualMachine.setVMOption("G1PeriodicGCInterval", Long.toString(IDLE_COLLECTION.toMillis()));
-        virtualMachine.setVMOption("MinHeapFreeRatio", Integer.toString(MIN_FREE_PERCENT));
-        virtualMachine.setVMOption("MaxHeapFreeRatio", Integer.toString(MAX_FREE_PERCENT));
-        System.gc();
+    @Override
+    public String name() {
+        return "idle-memory";
+    }
+
+    @Override
+    public String description() {
+        return "Returns free memory to the system when the server is idle.";
+    }
+
+    /** Releases memory if the process has been idle since the last step, and the heap has grown since a release. */
+    @Override
+    public Duration step(Instant now) {
+        Duration before = worked;
+        worked = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+        if (worked.minus(before).compareTo(MAX_IDLE_WORK) < 0 && Runtime.getRuntime().totalMemory() > idleHeapBytes) {
+            release();
+            idleHeapBytes = Runtime.getRuntime().totalMemory();
+        }
+        return INTERVAL;
     }
 }

@@ -21,6 +21,7 @@ record ServerSizes(long spareMemory, long freeSpace, long data) {
 
     private static final long BESIDE_HEAP = 1 << 10;  // Java's threads and compiled code, and the parser processes
     private static final long MIN_BUFFERS = 128;  // PostgreSQL's default
+    private static final long SMALL_MACHINE_BUFFERS = 32;  // without spare memory
     private static final long MAX_BUFFERS = 8 << 10;  // even unused buffers cost a fiftieth of their size
     private static final int DIRECTORY_MEMORY_DIVISOR = 4;  // as PostgreSQL's manual advises; the rest caches files
     private static final int CHUNK_MEMORY_DIVISOR = 8;
@@ -71,7 +72,8 @@ record ServerSizes(long spareMemory, long freeSpace, long data) {
 
     private Map<String, String> settings(long buffers, long wal, int segment) {
         return new TreeMap<>(Map.of(
-                "shared_buffers", withUnit(Math.clamp(buffers, MIN_BUFFERS, MAX_BUFFERS)),
+                "shared_buffers",
+                withUnit(spareMemory < 0 ? SMALL_MACHINE_BUFFERS : Math.clamp(buffers, MIN_BUFFERS, MAX_BUFFERS)),
                 "max_wal_size", withUnit(Math.clamp(wal, (long) MIN_SEGMENTS * segment, MAX_WAL)),
                 "temp_file_limit",
                 withUnit(Math.clamp(freeSpace / TEMPORARY_DIVISOR, MIN_TEMPORARY, MAX_TEMPORARY))));

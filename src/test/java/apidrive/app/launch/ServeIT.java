@@ -26,6 +26,8 @@ import apidrive.testing.TestDatabase;
 import apidrive.testing.Thorough;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code serve} from the packaged WAR. */
@@ -54,6 +56,19 @@ class ServeIT {
             assertThat(node.awaitExit()).isEqualTo(2);
             assertThat(node.output()).contains("--sloots", "--slots");
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void chooses_its_heap_in_the_same_process_and_keeps_its_exit_code() throws Exception {
+        ProcessBuilder builder = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-XX:MaxRAM=64g",
+                "-Xlog:gc+init:stdout:pid", "-jar", System.getProperty("apidrive-test.war"), "serve", "--sloots");
+        builder.environment().remove("JDK_JAVA_OPTIONS");
+        Process java = builder.redirectErrorStream(true).start();
+
+        assertThat(java.inputReader().readAllAsString()).doesNotContain("WARNING")
+                .containsSubsequence("[" + java.pid() + "] Heap Max Capacity: 2G", "--sloots");
+        assertThat(java.waitFor()).isEqualTo(2);
     }
 
     @Test

@@ -12,8 +12,8 @@ class ServerSizesTest {
     void a_small_machine_with_a_full_disk_gets_the_least_that_works() {
         ServerSizes sizes = new ServerSizes(-500, 0, 100 * GIB);
 
-        assertThat(sizes.ofChunks()).containsEntry("shared_buffers", "128MB").containsEntry("max_wal_size", "32MB");
-        assertThat(sizes.ofReplicatedDirectory()).containsEntry("shared_buffers", "128MB")
+        assertThat(sizes.ofChunks()).containsEntry("shared_buffers", "32MB").containsEntry("max_wal_size", "32MB");
+        assertThat(sizes.ofReplicatedDirectory()).containsEntry("shared_buffers", "32MB")
                 .containsEntry("max_wal_size", "4MB").containsEntry("wal_keep_size", "16MB");
     }
 

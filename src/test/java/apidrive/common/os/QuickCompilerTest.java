@@ -1,4 +1,4 @@
-package apidrive.app.launch;
+package apidrive.common.os;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package apidrive.app.launch;
+package apidrive.common.os;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * and one of 4 GiB still used a fifth less CPU. Only digests and the ciphers of TLS keep C2, for the processor's
  * SHA-256 and AES instructions.
  */
-final class QuickCompiler {
+public final class QuickCompiler {
     private static final Logger LOG = LoggerFactory.getLogger(QuickCompiler.class);
     private static final String DIRECTIVES = """
             [ { match: ["sun/security/provider/*.*", "java/security/*.*", "com/sun/crypto/provider/*.*"],
@@ -28,7 +28,7 @@ final class QuickCompiler {
     }
 
     /** Writes the directives to {@code folder} and applies them. Does nothing if the JVM does not support them. */
-    static void use(Path folder) {
+    public static void use(Path folder) {
         try {
             Path directives = Files.writeString(folder.resolve("compiler.json"), DIRECTIVES);
             ManagementFactory.getPlatformMBeanServer().invoke(
