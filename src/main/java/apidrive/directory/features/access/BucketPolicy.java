@@ -162,7 +162,7 @@ record BucketPolicy(String bucket, Function<String, Optional<String>> accounts) 
     private static List<Keys> prefixes(Object condition, Set<BucketAction> actions) {
         Map<String, Object> operators = members(condition, "the prefix of an Allow", "StringEquals", "StringLike");
         if (operators.size() > 1 || !actions.stream().allMatch(BucketAction::isListing)) {
-            throw refusal("a String condition has one operator, on s3:prefix, and limits only s3:ListBucket[Versions]");
+            throw refusal("a String condition of an Allow has one operator, on s3:prefix, and limits only listings");
         }
         String operator = operators.keySet().iterator().next();
         List<Keys> prefixes = texts(members(operators.get(operator), operator, "s3:prefix").get("s3:prefix")).stream()
