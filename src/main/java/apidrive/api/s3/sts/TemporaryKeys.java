@@ -14,7 +14,7 @@ import apidrive.common.wire.Format;
 import apidrive.directory.base.secret.Seal;
 import apidrive.directory.base.secret.Secret;
 import apidrive.directory.features.access.SessionPolicy;
-import apidrive.directory.people.credential.AccessKeys.Key;
+import apidrive.directory.people.credential.AccessKeys;
 
 /**
  * Access keys that expire. The session token is encrypted, and holds the id of the key that made it, the end, and any
@@ -27,11 +27,11 @@ public record TemporaryKeys(Seal seal, InstantSource clock) {
     private static final int ID_DIGITS = 16;
 
     /** What a client needs to use a temporary key. */
-    record Issued(Key key, String token) {
+    record Issued(AccessKeys.Key key, String token) {
     }
 
     /** Throws MALFORMED_POLICY. */
-    Issued issue(Key maker, Instant end, Optional<String> policy) {
+    Issued issue(AccessKeys.Key maker, Instant end, Optional<String> policy) {
         Document content = new Document().with("Maker", maker.id()).with("Nonce", Secret.random())
                 .with("End", end.toString()).with("Policy", policy.orElse(null));
         return new Issued(key(maker, content), seal.encrypt(Format.toJson(content)));
@@ -41,7 +41,8 @@ public record TemporaryKeys(Seal seal, InstantSource clock) {
      * Returns the key that a request names with its id and any session token; empty if that key or its maker does not
      * work. {@code lasting} finds the keys that need no token. Throws InvalidToken and ExpiredToken.
      */
-    public Optional<Key> find(String id, Optional<String> token, Function<String, Optional<Key>> lasting) {
+    public Optional<AccessKeys.Key> find(String id, Optional<String> token,
+            Function<String, Optional<AccessKeys.Key>> lasting) {
         if (token.isEmpty()) {
             return lasting.apply(id);
         }
@@ -55,10 +56,10 @@ public record TemporaryKeys(Seal seal, InstantSource clock) {
     }
 
     /** Derives id and secret from those of the maker, so they do not pass to another key that gets the maker's id. */
-    private static Key key(Key maker, Document content) {
+    private static AccessKeys.Key key(AccessKeys.Key maker, Document content) {
         String seed = content.text("Nonce").orElseThrow() + maker.identity().token().orElseThrow() + maker.secret();
         String id = ID_PREFIX + UpperCase.of(Secret.hash(seed)).substring(0, ID_DIGITS);
-        return new Key(id, maker.identity(), Secret.derive(seed, "temporary key"),
+        return new AccessKeys.Key(id, maker.identity(), Secret.derive(seed, "temporary key"),
                 content.text("Policy").map(SessionPolicy::read));
     }
 }

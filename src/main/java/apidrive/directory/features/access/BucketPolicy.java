@@ -1,6 +1,5 @@
 package apidrive.directory.features.access;
 
-import static apidrive.common.problem.Problem.MALFORMED_POLICY;
 import static apidrive.directory.features.access.PolicyJson.document;
 import static apidrive.directory.features.access.PolicyJson.list;
 import static apidrive.directory.features.access.PolicyJson.members;
