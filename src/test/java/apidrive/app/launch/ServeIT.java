@@ -137,6 +137,9 @@ class ServeIT {
                     .isEqualTo("404 404 - content is not hosted here.");
             assertServesLibraries(url);
             assertRefusesBareLineFeeds(url);
+            assertThat(Raw.exchange(url.getPort(), "POST https://localhost/index.php/login/v2 HTTP/1.1\r\n"
+                    + "Host: localhost\r\nConnection: close\r\n\r\n")).as("only a connection can have TLS")
+                    .contains("http://localhost/account/");
             assertThat(Stream.of("GET /health/live", "GET /WEB-INF/x", "OPTIONS *", "GET /%00"))
                     .as("Jetty's own answers end the connection").map(line -> answersToTwo(url, line))
                     .containsExactly(2, 1, 1, 1);
