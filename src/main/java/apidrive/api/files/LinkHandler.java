@@ -78,7 +78,13 @@ public final class LinkHandler extends FileRoutes {
         if (http.getMethod().equals("POST") && !FileUrl.query(http).containsKey("batch")) {
             return unlock(links.open(inLink.space()), http);
         }
-        return visit(inLink, http, (link, drive) -> {
+        return answer(http, route, openUnlocked(inLink, http));
+    }
+
+    /** The files of a batch come here with its link, so that its password is checked only once. */
+    private Answer answer(HttpServletRequest http, String route, Links.Open unlocked) throws IOException {
+        FilePath inLink = FileUrl.path(http, route);
+        return visit(unlocked, inLink, http, (link, drive) -> {
             FilePath shared = link.share().path();
             if (isDownloadAddress(inLink, new FileRequest(http, shared), drive)) {
                 return download(new FileRequest(http, shared), link, drive);
@@ -89,7 +95,7 @@ public final class LinkHandler extends FileRoutes {
             FileRequest request = resolveId(new FileRequest(http, shared.resolve(inLink.toString())), drive);
             return switch (http.getMethod()) {
                 case "PUT" -> put(request, drive);
-                case "POST" -> UploadBatch.answer(request, put -> answer(put, route));
+                case "POST" -> UploadBatch.answer(request, put -> answer(put, route, link));
                 case "DELETE" -> delete(request, shared, drive);
                 default -> request.has("info") ? request.answer(info(link, request.path(), drive))
                         : get(request, link, drive);
@@ -99,8 +105,10 @@ public final class LinkHandler extends FileRoutes {
 
     /** Opens a link, checks its password, and runs the visit. The space of {@code inLink} is the link's secret. */
     Answer visit(FilePath inLink, HttpServletRequest http, Visit visit) throws IOException {
-        Links.Open link = links.open(inLink.space());
-        requireUnlocked(link, http);
+        return visit(openUnlocked(inLink, http), inLink, http, visit);
+    }
+
+    private Answer visit(Links.Open link, FilePath inLink, HttpServletRequest http, Visit visit) throws IOException {
         AccessCheckFilter.watch(http, link::requireInForce);
         Optional<String> sender = SENDERS.stream().map(http::getHeader).filter(Objects::nonNull).findFirst()
                 .map(FileUrl::decoded);
@@ -184,11 +192,13 @@ public final class LinkHandler extends FileRoutes {
                 parts.authenticator().cookie(http, COOKIE, cookie, PATH + "/" + link.secret()));
     }
 
-    private void requireUnlocked(Links.Open link, HttpServletRequest http) {
+    private Links.Open openUnlocked(FilePath inLink, HttpServletRequest http) {
+        Links.Open link = links.open(inLink.space());
         String cookie = AuthHeaders.cookie(http, COOKIE).orElse("");
         if (link.cookie().filter(expected -> !Secret.areEqual(expected, cookie)).isPresent()) {
             requirePassword(link, AuthHeaders.basicPassword(http), http);
         }
+        return link;
     }
 
     private Links.Open requirePassword(Links.Open link, Optional<String> password, HttpServletRequest http) {
