@@ -9,7 +9,6 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,8 +39,7 @@ final class MainRestart {
             return;
         }
         if (command.equals("serve")) {
-            List<String> options = MainMemory.options(ManagementFactory.getRuntimeMXBean().getInputArguments(),
-                    Runtime.getRuntime().maxMemory(), Runtime.getRuntime().availableProcessors());
+            List<String> options = MainMemory.options();
             if (!options.isEmpty()) {
                 restart(options, ARENAS, System.getenv().getOrDefault(ARENAS, "2"));
             }
