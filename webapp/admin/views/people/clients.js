@@ -52,7 +52,8 @@ async function addKey(person, refresh) {
         helpLink('docs/administer/move-from-s3.html', 'How to move in')),
       field('What is it for?', { name: 'Name', required: true, maxlength: 64, autocomplete: 'off' }),
       field('Key ID', { name: 'KeyId', required: true, minlength: 3, ...VERBATIM }),
-      field('Secret', { name: 'Secret', required: true, minlength: 8, ...VERBATIM }),
+      field('Secret', { name: 'Secret', required: true, minlength: 8, ...VERBATIM },
+        'If it is short enough to guess, give the program a new key instead.'),
       select('Where', 'Space', [
         ['', `The buckets of ${person}`],
         ...groups.map(({ Name, DisplayName }) => [Name, `The buckets of ${DisplayName}`]),

@@ -102,10 +102,7 @@ record BucketResolver(S3Storage storage, S3Request request, Caller sender, Polic
             if (!sessionPolicy().stream().allMatch(policy -> policy.allows(action, bucket, key, facts))) {
                 throw FORBIDDEN.because("the session policy of this temporary key does not allow " + action + " here");
             }
-            if (denials.stream().anyMatch(denial -> denial.forbids(action, key, facts))) {
-                throw FORBIDDEN.because("the policy of this bucket denies " + action + " to this request, which came "
-                        + (facts.isSecure() ? "with" : "without") + " TLS from " + facts.address().getHostAddress());
-            }
+            denials.forEach(denial -> denial.requireAllowed(action, key, facts));
         });
     }
 

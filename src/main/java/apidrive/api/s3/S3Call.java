@@ -19,7 +19,7 @@ import apidrive.http.Answer;
  *
  * @param document the verified body, unless it is the content of an object or a part
  * @param space    the space of the request's bucket; without a bucket, that of the key
- * @param url      the URL that the client used, without its query
+ * @param url      the URL of the request's object, for clients without a key
  * @param denials  those of the bucket's policy
  */
 record S3Call(S3Request request, byte[] document, Drive drive, String space, String url, SlowAnswer slow,

@@ -66,6 +66,18 @@ class AssumeRoleTest extends BucketFixture {
     }
 
     @Test
+    void a_key_that_may_create_buckets_cannot_open_or_lock_them() {
+        String name = bucket + "-new";
+        try (S3Client job = TestS3.client(node, assume(s3.key(), policy("""
+                {"Statement": {"Effect": "Allow", "Action": "s3:CreateBucket", "Resource": "*"}}""")))) {
+            assertDenied(() -> job.createBucket(request -> request.bucket(name).acl("public-read")),
+                    () -> job.createBucket(request -> request.bucket(name).objectLockEnabledForBucket(true)));
+
+            job.createBucket(request -> request.bucket(name).acl("private").objectLockEnabledForBucket(false));
+        }
+    }
+
+    @Test
     void a_key_has_no_more_than_its_maker_and_ends_with_it() {
         String secret = credential(s3.person(), "access-key", "Access", "read");
         String id = TokenText.parse(secret).orElseThrow().id().toString();

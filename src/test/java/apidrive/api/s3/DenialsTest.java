@@ -121,11 +121,12 @@ class DenialsTest {
     @Test
     void versions_and_headers_have_their_own_actions() {
         setPolicy("""
-                {'Effect':'Deny','Principal':'*','Action':['s3:DeleteObjectVersion','s3:PutObjectAcl'],
+                {'Effect':'Deny','Principal':'*','Action':['s3:DeleteObjectVersion','s3:PutObjectAcl','s3:Put*Tagging'],
                  'Resource':'ARN/*'}""");
 
         assertDenied(() -> owner.deleteObject(r -> r.bucket(bucket).key("open").versionId("null")),
-                () -> owner.putObject(r -> r.bucket(bucket).key("b").acl("public-read"), RequestBody.empty()));
+                () -> owner.putObject(r -> r.bucket(bucket).key("b").acl("public-read"), RequestBody.empty()),
+                () -> owner.putObject(r -> r.bucket(bucket).key("b").tagging("private"), RequestBody.empty()));
         owner.putObject(r -> r.bucket(bucket).key("b").acl("private"), RequestBody.empty());
         owner.deleteObject(r -> r.bucket(bucket).key("open"));
     }

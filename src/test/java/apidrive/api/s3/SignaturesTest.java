@@ -273,6 +273,17 @@ class SignaturesTest {
     }
 
     @Test
+    void the_location_of_an_upload_is_the_url_for_clients_without_a_key() throws IOException {
+        String id = new Call("POST", "/box/parts?uploads=").send().replaceFirst("(?s).*<UploadId>([^<]+).*", "$1");
+        String tag = new Call("PUT", "/box/parts?partNumber=1&uploadId=" + id).body("a", "").send()
+                .replaceFirst("(?s).*ETag: (\\S+).*", "$1");
+
+        assertThat(new Call("POST", "/box/parts?uploadId=" + id).body("<CompleteMultipartUpload><Part><PartNumber>1"
+                + "</PartNumber><ETag>" + tag + "</ETag></Part></CompleteMultipartUpload>", "").send())
+                .contains("/s3/box/parts</Location>");
+    }
+
+    @Test
     void answers_the_health_checks_of_minio() {
         TestClient.of(node).get("/minio/health/cluster").is(200);
         assertThat(List.of("live", "ready", "other"))

@@ -40,8 +40,9 @@ public record S3Address(String prefix, String path, Optional<String> bucket, Str
         return bucket.map("/"::concat).orElse("") + (path.isEmpty() ? "/" : path);
     }
 
-    /** Returns the URL that the client used, without its query. */
+    /** Returns the URL at which a request without a signature gets the same object. */
     public String url(boolean isSecure) {
-        return (isSecure ? "https://" : "http://") + host + prefix + path;
+        String base = bucket.isPresent() || prefix.endsWith(PREFIX) ? prefix : prefix + PREFIX;
+        return (isSecure ? "https://" : "http://") + host + base + path;
     }
 }

@@ -21,7 +21,7 @@ import apidrive.api.s3.request.RequestHead;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.xml.XmlElement;
 import apidrive.directory.features.access.SessionPolicy;
-import apidrive.directory.people.credential.AccessKeys.Key;
+import apidrive.directory.people.credential.AccessKeys;
 import apidrive.http.Answer;
 import apidrive.http.form.Form;
 import com.google.common.collect.ImmutableSet;
@@ -33,7 +33,7 @@ import com.google.common.collect.ImmutableSet;
  * @param signer the key that has signed the request
  * @param space  the space of that key, which takes the place of an AWS account
  */
-public record SecurityTokenService(TemporaryKeys keys, Key signer, String space) {
+public record SecurityTokenService(TemporaryKeys keys, AccessKeys.Key signer, String space) {
     /** The largest body: a policy of the greatest length, percent-encoded, and the other parameters. */
     public static final int MAX_BYTES = 16 * 1024;
     private static final int MAX_POLICY_BYTES = 2_048;  // as at AWS; the session token must fit into a header

@@ -1,5 +1,6 @@
 package apidrive.directory.features.access;
 
+import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.directory.features.access.PolicyJson.refusal;
 import static apidrive.directory.features.access.PolicyJson.required;
 import static apidrive.directory.features.access.PolicyJson.texts;
@@ -36,11 +37,14 @@ public final class Denial {
         return BucketPolicy.statements(policy).stream().filter(BucketPolicy::isDeny).map(Denial::new).toList();
     }
 
-    /** Whether it forbids an action such as {@code s3:GetObject} on a key, or, if that is empty, on the bucket. */
-    public boolean forbids(String action, String key, PolicyCondition.Request request) {
+    /** Throws FORBIDDEN if it denies an action such as {@code s3:GetObject} on a key; an empty one is the bucket. */
+    public void requireAllowed(String action, String key, PolicyCondition.Request request) {
         String resource = key.isEmpty() ? "" : "/" + key;
-        return PolicyCondition.allHold(conditions, request) && names(action)
-                && resources.stream().anyMatch(pattern -> pattern.matches(resource));
+        if (PolicyCondition.allHold(conditions, request) && names(action)
+                && resources.stream().anyMatch(pattern -> pattern.matches(resource))) {
+            throw FORBIDDEN.because("the policy of this bucket denies " + action + " to this request"
+                    + (conditions.isEmpty() ? "" : ", which came " + request.origin()));
+        }
     }
 
     /** Throws MALFORMED_POLICY if a part of it could never apply, given all actions on buckets and on objects. */

@@ -24,6 +24,10 @@ public record PolicyCondition(String operator, List<Predicate<Request>> values) 
 
     /** What conditions can ask about a request. {@code prefix} is empty unless it lists objects or versions. */
     public record Request(boolean isSecure, InetAddress address, Optional<String> prefix) {
+        /** For error messages, such as "without TLS from 192.0.2.1". */
+        String origin() {
+            return (isSecure ? "with" : "without") + " TLS from " + address.getHostAddress();
+        }
     }
 
     /** Reads the Condition of a statement, which holds if all its operators do. Throws MALFORMED_POLICY. */

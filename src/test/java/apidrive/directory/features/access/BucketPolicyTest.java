@@ -7,6 +7,7 @@ import static apidrive.directory.base.right.BucketAction.GET_OBJECT_VERSION;
 import static apidrive.directory.base.right.BucketAction.LIST_BUCKET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.net.InetAddress;
 import java.util.List;
@@ -104,9 +105,10 @@ class BucketPolicyTest {
         Denial denial = Denial.ofPolicy(VALID.replace("'Allow'", "'Deny','Condition':{" + condition + "}")
                 .replace('\'', '"')).getFirst();
 
-        assertThat(denial.forbids("s3:GetObject", "a",
-                new PolicyCondition.Request(true, InetAddress.ofLiteral(address), Optional.ofNullable(prefix))))
-                .isEqualTo(holds);
+        Throwable refusal = catchThrowable(() -> denial.requireAllowed("s3:GetObject", "a",
+                new PolicyCondition.Request(true, InetAddress.ofLiteral(address), Optional.ofNullable(prefix))));
+
+        assertThat(refusal != null).isEqualTo(holds);
     }
 
     private static List<Grant> read(String policy) {
