@@ -14,6 +14,8 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 public final class IdleMemory implements Job {
     private static final Duration INTERVAL = Duration.ofSeconds(30);
     private static final Duration MAX_IDLE_WORK = INTERVAL.dividedBy(10);  // processor time
+    /** Java adds its reserve again by itself, and a collection stops all requests for up to a second. */
+    private static final int MIN_GROWTH_FACTOR = 2;
     private static final String MIN_FREE = "MinHeapFreeRatio";
     private static final String MAX_FREE = "MaxHeapFreeRatio";
     private static final String IDLE_FREE_PERCENT = "10";  // of the heap after the collection
@@ -43,12 +45,13 @@ public final class IdleMemory implements Job {
         return "Returns free memory to the system when the server is idle.";
     }
 
-    /** Releases memory if the process has been idle since the last step, and the heap has grown since a release. */
+    /** Releases memory if the process has been idle since the last step, and the heap has doubled since a release. */
     @Override
     public Duration step(Instant now) {
         Duration before = worked;
         worked = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
-        if (worked.minus(before).compareTo(MAX_IDLE_WORK) < 0 && Runtime.getRuntime().totalMemory() > idleHeapBytes) {
+        boolean isIdle = worked.minus(before).compareTo(MAX_IDLE_WORK) < 0;
+        if (isIdle && Runtime.getRuntime().totalMemory() > MIN_GROWTH_FACTOR * idleHeapBytes) {
             release();
             idleHeapBytes = Runtime.getRuntime().totalMemory();
         }
