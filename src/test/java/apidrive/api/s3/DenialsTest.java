@@ -121,8 +121,8 @@ class DenialsTest {
     @Test
     void versions_and_headers_have_their_own_actions() {
         setPolicy("""
-                {'Effect':'Deny','Principal':'*','Action':['s3:DeleteObjectVersion','s3:PutObjectAcl','s3:Put*Tagging'],
-                 'Resource':'ARN/*'}""");
+                {'Effect':'Deny','Principal':'*','Resource':'ARN/*',
+                 'Action':['s3:DeleteObjectVersion','s3:PutObjectAcl','s3:PutObjectTagging']}""");
 
         assertDenied(() -> owner.deleteObject(r -> r.bucket(bucket).key("open").versionId("null")),
                 () -> owner.putObject(r -> r.bucket(bucket).key("b").acl("public-read"), RequestBody.empty()),
