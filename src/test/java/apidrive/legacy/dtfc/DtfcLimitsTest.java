@@ -148,17 +148,17 @@ class DtfcLimitsTest {
         try (TestNode node = TestNode.start(Map.of("cache-bytes", "0"))) {
             TestClient web = TestClient.of(node);
             String hash = put(web, "/small.bin", random(1_000));
-            String large = put(web, "/large.bin", random(200_000));
+            String large = put(web, "/large.bin", random(800_000));  // more than is read before the answer begins
             node.database().execute(
                     "UPDATE apidrive.chunk_data SET data = set_byte(data, 500, get_byte(data, 500) # 1) WHERE id IN ("
-                    + "'" + id(random(1_000)) + "', '" + id(Arrays.copyOfRange(random(200_000), 131_072, 196_608))
+                    + "'" + id(random(1_000)) + "', '" + id(Arrays.copyOfRange(random(800_000), 655_360, 720_896))
                     + "')");
 
             assertThat(web.get("/" + hash).status()).isEqualTo(404);
             assertThatThrownBy(() -> web.get("/" + large)).as("the connection ends before the damage")
                     .isInstanceOf(RuntimeException.class);
             assertThat(web.get("/" + large, "Range", "bytes=0-99").bytes())
-                    .isEqualTo(Arrays.copyOf(random(200_000), 100));
+                    .isEqualTo(Arrays.copyOf(random(800_000), 100));
         }
     }
 
