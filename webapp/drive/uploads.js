@@ -89,9 +89,7 @@ export function createUploads({ tray, currentFolder, onChange, onStored }) {
   async function start(some) {
     running++;
     some.forEach(begin);
-    if (some.length > 1) {
-      await sendBatch(some.map(({ upload }) => upload), targetOf(some[0].space));
-    }
+    await sendBatch(some.map(({ upload }) => upload), targetOf(some[0].space));
     for (const item of some) {
       await run(item);
     }

@@ -126,9 +126,7 @@ async function start(uploads, isResumable) {
   running++;
   unfinished += uploads.length;
   uploads.forEach((upload) => begin(upload, target));
-  if (uploads.length > 1) {
-    await sendBatch(uploads.map(({ transfer }) => transfer), target);
-  }
+  await sendBatch(uploads.map(({ transfer }) => transfer), target);
   for (const upload of uploads) {
     await run(upload);
     unfinished--;

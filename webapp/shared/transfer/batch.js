@@ -27,8 +27,14 @@ export function takeBatch(queue) {
   return queue.splice(0, Math.max(1, count));
 }
 
-/** Sends the files of FileUploads to their `target`. Cancelling one of them ends the request. Never throws. */
+/**
+ * Sends the files of FileUploads to their `target`, if there are several. Cancelling one of them ends the request.
+ * Never throws.
+ */
 export async function sendBatch(uploads, target) {
+  if (uploads.length < 2) {
+    return;
+  }
   const prepared = await Promise.allSettled(uploads.map((upload) => upload.toPart()));
   const parts = prepared.filter((part) => part.status === 'fulfilled').map(({ value }) => value)
     .filter(({ signal }) => !signal.aborted);
