@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URLEncoder;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -94,6 +96,18 @@ class AssumeRoleTest extends BucketFixture {
             s3.person().ok("DELETE", "/api/drive/account/credentials/" + id);
             assertThatThrownBy(job::listBuckets).hasMessageContaining("The access key is unknown");
         }
+    }
+
+    @Test
+    void the_expiration_is_that_of_the_maker_if_it_comes_first() {
+        String end = Instant.now().plusSeconds(1_800).truncatedTo(ChronoUnit.SECONDS).toString();
+        String secret = credential(s3.person(), "access-key", "EndsAt", end);
+        String id = TokenText.parse(secret).orElseThrow().id().toString();
+        AwsCredentials maker = AwsBasicCredentials.create(id, secret);
+        String briefly = ASSUME + "&DurationSeconds=900";
+
+        assertThat(call(maker, ASSUME, ASSUME).is(200).text()).contains("<Expiration>" + end);
+        assertThat(call(maker, briefly, briefly).is(200).text()).doesNotContain(end);
     }
 
     @Test

@@ -6,8 +6,6 @@ import static apidrive.common.problem.Problem.MALFORMED_POLICY;
 import static jakarta.servlet.http.HttpServletResponse.SC_OK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -69,12 +67,12 @@ public record SecurityTokenService(TemporaryKeys keys, AccessKeys.Key signer, St
         if (seconds < MIN_SECONDS || seconds > MAX_SECONDS) {
             throw MALFORMED.because("DurationSeconds must be from " + MIN_SECONDS + " to " + MAX_SECONDS);
         }
-        Instant end = keys.clock().instant().truncatedTo(ChronoUnit.SECONDS).plusSeconds(seconds);
-        TemporaryKeys.Issued issued = keys.issue(signer, end, policy(parameters));
+        TemporaryKeys.Issued issued =
+                keys.issue(signer, keys.clock().instant().plusSeconds(seconds), policy(parameters));
         return XmlElement.of("AssumeRoleResult")
                 .add(XmlElement.of("Credentials").add("AccessKeyId", issued.key().id())
                         .add("SecretAccessKey", issued.key().secret()).add("SessionToken", issued.token())
-                        .add("Expiration", end.toString()))
+                        .add("Expiration", issued.key().endsAt().orElseThrow().toString()))
                 .add(XmlElement.of("AssumedRoleUser").add("Arn", arn()).add("AssumedRoleId", issued.key().id()));
     }
 

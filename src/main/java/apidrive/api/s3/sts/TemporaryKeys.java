@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -30,8 +31,9 @@ public record TemporaryKeys(Seal seal, InstantSource clock) {
     record Issued(AccessKeys.Key key, String token) {
     }
 
-    /** Throws MALFORMED_POLICY. */
-    Issued issue(AccessKeys.Key maker, Instant end, Optional<String> policy) {
+    /** The key ends at {@code latest}, or with its maker if that is earlier. Throws MALFORMED_POLICY. */
+    Issued issue(AccessKeys.Key maker, Instant latest, Optional<String> policy) {
+        Instant end = maker.endsAt().filter(latest::isAfter).orElse(latest).truncatedTo(ChronoUnit.SECONDS);
         Document content = new Document().with("Maker", maker.id()).with("Nonce", Secret.random())
                 .with("End", end.toString()).with("Policy", policy.orElse(null));
         return new Issued(key(maker, content), seal.encrypt(Format.toJson(content)));
@@ -60,6 +62,6 @@ public record TemporaryKeys(Seal seal, InstantSource clock) {
         String seed = content.text("Nonce").orElseThrow() + maker.identity().token().orElseThrow() + maker.secret();
         String id = ID_PREFIX + UpperCase.of(Secret.hash(seed)).substring(0, ID_DIGITS);
         return new AccessKeys.Key(id, maker.identity(), Secret.derive(seed, "temporary key"),
-                content.text("Policy").map(SessionPolicy::read));
+                content.text("End").map(Instant::parse), content.text("Policy").map(SessionPolicy::read));
     }
 }

@@ -5,6 +5,7 @@ import static apidrive.common.problem.Problem.NAME_TAKEN;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -39,8 +40,14 @@ public final class AccessKeys {
     private static final String BY_ID = FIND + "AND id = ? AND given_id IS NULL";
     private static final String BY_GIVEN_ID = FIND + "AND given_id = ?";
 
-    /** An access key, and the client that a signature with it authenticates. Only a temporary one has a policy. */
-    public record Key(String id, Identity identity, String secret, Optional<SessionPolicy> policy) {
+    /**
+     * An access key, and the client that a signature with it authenticates.
+     *
+     * @param endsAt empty if it works until it is revoked
+     * @param policy only a temporary key can have one
+     */
+    public record Key(String id, Identity identity, String secret, Optional<Instant> endsAt,
+            Optional<SessionPolicy> policy) {
         /** Omits the secret, so that it is never logged. */
         @Override
         public String toString() {
@@ -123,6 +130,6 @@ public final class AccessKeys {
         Credential credential = Credentials.credential(row);
         return masterKey.decrypt(row.getString("encrypted_secret")).map(secret -> new Key(
                 credential.givenId().orElse(credential.id().toString()), credential.identity(), secret,
-                Optional.empty()));
+                credential.endsAt(), Optional.empty()));
     }
 }

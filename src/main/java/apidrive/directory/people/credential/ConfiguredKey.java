@@ -64,8 +64,8 @@ public final class ConfiguredKey {
         if (!isSetUp) {
             setUp();
         }
-        return new Credentials(database).find(Credential.OF_SETTINGS)
-                .map(credential -> new AccessKeys.Key(id, credential.identity(), settings.secret(), Optional.empty()));
+        return new Credentials(database).find(Credential.OF_SETTINGS).map(credential -> new AccessKeys.Key(id,
+                credential.identity(), settings.secret(), credential.endsAt(), Optional.empty()));
     }
 
     private synchronized void setUp() {

@@ -60,6 +60,6 @@ class TemporaryKeysTest {
 
     private static Key maker(UUID credential, String secret) {
         return new Key("maker", new Identity("ada", Optional.empty(), false, Optional.empty(),
-                Optional.of(credential)), secret, Optional.empty());
+                Optional.of(credential)), secret, Optional.empty(), Optional.empty());
     }
 }
