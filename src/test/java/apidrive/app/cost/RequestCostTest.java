@@ -38,6 +38,7 @@ class RequestCostTest {
             native PUT          |    4 |          8 |           9 |       1 |           3
             native PUT, quota   |    4 |          9 |          10 |       1 |           3
             native DELETE       |    4 |          8 |           9 |       1 |           0
+            link batch of 3     |    4 |         34 |          38 |       4 |           9
 
             S3 GET              |    4 |          1 |           1 |       0 |           1
             S3 GET              |   16 |          3 |           3 |       0 |           1

@@ -5,13 +5,18 @@ import static apidrive.testing.TestAccounts.appPassword;
 import static apidrive.testing.TestAccounts.credential;
 import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestFiles.FILES;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import apidrive.api.s3.TestS3;
 import apidrive.app.TestNode;
+import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestFiles;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -21,6 +26,7 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 /** Prepares the requests of {@link RequestCostTest}. Each uses a new file in a folder that exists and has others. */
 final class Requests implements AutoCloseable {
     private static final String FOLDER = "photos/2026/";
+    private static final String LINK_PASSWORD = "open sesame";
 
     private final Random random = new Random(1);
     private final TestS3 alice;
@@ -32,6 +38,7 @@ final class Requests implements AutoCloseable {
     private final TestClient filesWithQuota;
     private final TestClient browser;
     private final TestClient link;
+    private final TestClient linkWithPassword;
 
     Requests(TestNode node) {
         alice = TestS3.on(node, "alice");
@@ -45,6 +52,8 @@ final class Requests implements AutoCloseable {
         browser = alice.person().under(FILES + folder);
         s3Put(FOLDER + "first", bytes(1));
         link = stranger.under(TestFiles.createLink(alice.person(), folder + "photos/") + "/");
+        linkWithPassword = stranger.basic(LINK_PASSWORD).under(TestFiles.createLink(alice.person(), folder,
+                "Rights", List.of("read", "add"), "Password", LINK_PASSWORD) + "/");
 
         TestClient bob = invite(administrator(node), "bob");
         administrator(node).json("PUT", "/api/admin/spaces/bob", "Quota", 1L << 30).is(204);
@@ -63,6 +72,7 @@ final class Requests implements AutoCloseable {
             case "WebDAV PUT" -> () -> dav.put(key, body).is(201);
             case "native PUT" -> () -> files.put(key, body).is(201);
             case "native PUT, quota" -> () -> filesWithQuota.put(key, body).is(201);
+            case "link batch of 3" -> () -> batchOfThree(key, size);
             default -> {
                 s3Put(key, bytes(size));
                 yield forStoredFile(name, key, body);
@@ -110,6 +120,15 @@ final class Requests implements AutoCloseable {
     private static Runnable repeated(Runnable listing) {
         listing.run();
         return listing;
+    }
+
+    private void batchOfThree(String key, int size) {
+        String parts = IntStream.range(0, 3)
+                .mapToObj(i -> "--next\r\nContent-Location: " + key + i + "\r\n\r\n" + "x".repeat(size) + "\r\n")
+                .collect(Collectors.joining());
+        Reply reply = linkWithPassword.post("?batch", parts + "--next--\r\n",
+                "Content-Type", "multipart/mixed; boundary=next");
+        assertThat(reply.all("Results.Status")).containsOnly("201");
     }
 
     private Runnable uploadPart(String key, byte[] body) {
