@@ -235,7 +235,7 @@ class AccountPagesIT extends OwnNodePageFixture {
         }
     }
 
-    /** Also runs the lines for {@code mc}, if it is installed. */
+    /** Needs the AWS CLI, rclone, restic and MinIO's {@code mc}. */
     @Test
     void the_lines_for_a_new_key_work_as_they_are_pasted(@TempDir Path folder) throws Exception {
         String paul = register("paul");
@@ -253,10 +253,10 @@ class AccountPagesIT extends OwnNodePageFixture {
         String out = DocumentedCommands.run(folder, """
                 exec 2>&1
                 unset "${!AWS_@}" "${!RESTIC_@}" "${!RCLONE_@}" "${!MC_@}"
-                export HOME=$PWD XDG_CONFIG_HOME=$PWD XDG_CACHE_HOME=$PWD RESTIC_PASSWORD=secret
-                command -v mc || mc() { :; }""", String.join("\n", lines));
+                export HOME=$PWD XDG_CONFIG_HOME=$PWD XDG_CACHE_HOME=$PWD RESTIC_PASSWORD=secret MC_UPDATE=off""",
+                String.join("\n", lines));
 
-        assertThat(out).contains(" holidays\n", "-1 holidays", "created restic repository");
+        assertThat(out).contains(" holidays\n", "-1 holidays", "created restic repository", "0B holidays/");
     }
 
     @Test
