@@ -47,6 +47,11 @@ record DavTree(DavQueries queries, Caller caller) {
                 ? Optional.of(virtual(folder)) : Optional.empty());
     }
 
+    /** Whether a path names a file in a visible folder, new or not, and no folder has the same name. */
+    boolean isPlaceForFile(FilePath path) {
+        return !path.isFolder() && queries.resources().isPlaceForFile(path, caller);
+    }
+
     /** Returns a visible folder with its current total. Returns a file or a virtual folder as it is. */
     Resource withTotal(Resource resource) {
         return resource.isCurrent() ? resource

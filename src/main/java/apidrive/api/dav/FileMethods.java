@@ -66,6 +66,9 @@ record FileMethods(Directory directory, ObjectResponder responder) {
 
     /** Checks that the request's path is a file, or a free name in a folder that exists. */
     static void requireFile(DavRequest request) {
+        if (request.tree().isPlaceForFile(request.path())) {
+            return;  // nearly always; the checks below take three lookups for a new file
+        }
         Optional<Resource> existing = request.tree().findVisible(request.path());
         if (existing.isEmpty()) {
             request.tree().requireParent(request.path());

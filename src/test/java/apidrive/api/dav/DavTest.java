@@ -122,6 +122,17 @@ class DavTest {
     }
 
     @Test
+    void a_put_needs_a_parent_and_a_name_that_no_folder_has() {
+        assertThat(ada.status("MKCOL", folder + "sub")).isEqualTo(201);
+
+        assertThat(ada.write(folder + "sub", "x")).isEqualTo(405);
+        assertThat(ada.write(folder + "new/", "x")).isEqualTo(405);
+        assertThat(ada.write(folder + "missing/b.txt", "x")).isEqualTo(409);
+        assertThat(ada.write(file + "/b.txt", "x")).isEqualTo(409);
+        assertThat(list(ada, folder)).containsExactly("a.txt", "sub/");
+    }
+
+    @Test
     void finder_locks_writes_nothing_and_then_sends_chunks() {
         byte[] data = random(150_000);
         String path = folder + "cat.jpg";

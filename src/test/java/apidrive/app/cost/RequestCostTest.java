@@ -33,7 +33,7 @@ class RequestCostTest {
             S3 upload part      | 1024 |         19 |          20 |       1 |           4
             S3 complete upload  | 1024 |         25 |          26 |       1 |           0
             S3 DELETE           |    4 |          9 |          10 |       1 |           0
-            WebDAV PUT          |    4 |         11 |          12 |       1 |           3
+            WebDAV PUT          |    4 |          9 |          10 |       1 |           3
             WebDAV DELETE       |    4 |          9 |          10 |       1 |           0
             native PUT          |    4 |          8 |           9 |       1 |           3
             native PUT, quota   |    4 |          9 |          10 |       1 |           3

@@ -81,6 +81,13 @@ public final class Resources {
         return PathDetails.find(database, path, caller).map(this::resource);
     }
 
+    /** Whether the caller may see the parent of a file's path, and no folder in it has the name of the file. */
+    public boolean isPlaceForFile(FilePath file, Caller caller) {
+        Found folder = database.autocommit(connection -> PathLookup.find(connection, file.asFolder(), caller));
+        boolean endsAtParent = folder.entries().size() == file.keys().size();  // the entries begin with the top folder
+        return endsAtParent && folder.rights().has(Right.SEE);
+    }
+
     /** Returns a file or folder like {@link #find}, but first brings the total of a folder up to date. */
     public Optional<Resource> findWithTotal(FilePath path, Caller caller) {
         return PathDetails.findCurrent(database, path, caller).map(this::resource);
