@@ -16,7 +16,7 @@ final class LimitedJava {
             + "; ulimit -c 0; echo 1000 > /proc/self/oom_score_adj; exec \"$@\"";
     private static final List<String> OPTIONS = List.of("-Xms32m", "-Xmx" + HEAP_MIB + "m", "-XX:MaxMetaspaceSize=96m",
             "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData",
-            "-Djava.awt.headless=true", "-Dfile.encoding=UTF-8",
+            "-XX:-ShrinkHeapInSteps", "-Djava.awt.headless=true", "-Dfile.encoding=UTF-8",
             // The standard output is only for messages, and a crash report would hold parts of the file.
             "-Xlog:disable", "-XX:+DisplayVMOutputToStderr", "-XX:+SuppressFatalErrorMessage",
             // No library may load what a file refers to, or create objects from its bytes.

@@ -39,7 +39,11 @@ public final class ParserMain {
         });
         try {
             while (true) {
+                long heapBytes = Runtime.getRuntime().totalMemory();
                 program.runNextTask();
+                if (Runtime.getRuntime().totalMemory() > heapBytes) {
+                    System.gc();  // otherwise the pixels of earlier photos would fill the whole heap
+                }
             }
         } finally {
             exit(folder);

@@ -10,13 +10,15 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 import apidrive.common.batch.Bulkhead;
+import apidrive.common.os.MachineMemory;
 import org.apache.commons.io.function.IOSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The parser processes of a node, which start when they are needed. Requests and jobs have separate queues, so a job
- * never makes a person wait. Thread-safe.
+ * never makes a person wait. Only a machine without spare memory has one process, in which all take turns: with
+ * three, Linux would kill them. Thread-safe.
  */
 public final class Parsers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Parsers.class);
@@ -27,7 +29,7 @@ public final class Parsers implements AutoCloseable {
 
     private final ParserLimits limits;
     private final boolean isConfined;
-    private final Bulkhead requests = new Bulkhead(PROCESSES_FOR_REQUESTS, TOO_MANY);
+    private final Bulkhead requests;
     private final Bulkhead jobs = new Bulkhead(PROCESSES_FOR_JOBS, TOO_MANY);
     private final Deque<ParserProcess> idle = new ConcurrentLinkedDeque<>();  // the most recently used first
     private final List<ParserProcess> started = new ArrayList<>();
@@ -35,12 +37,13 @@ public final class Parsers implements AutoCloseable {
 
     /** Confines each process in a {@link Sandbox}, if this machine can. */
     public Parsers() {
-        this(ParserLimits.DEFAULT, Sandbox.failure().isEmpty());
+        this(ParserLimits.DEFAULT, Sandbox.failure().isEmpty(), MachineMemory.spareMib());
     }
 
-    Parsers(ParserLimits limits, boolean isConfined) {
+    Parsers(ParserLimits limits, boolean isConfined, long spareMib) {
         this.limits = limits;
         this.isConfined = isConfined;
+        this.requests = spareMib < 0 ? jobs : new Bulkhead(PROCESSES_FOR_REQUESTS, TOO_MANY);
     }
 
     /** Whether the processes run in a {@link Sandbox}. Otherwise they have all rights of the node's user. */
@@ -59,7 +62,7 @@ public final class Parsers implements AutoCloseable {
         return run(requests, task, argument, file);
     }
 
-    /** Runs a task like {@link #run}, but in a process for jobs, so that no request waits for it. */
+    /** Runs a task like {@link #run}, but in the queue for jobs. */
     public byte[] runForJob(Class<? extends ParserTask> task, String argument, FileSource file) throws UnreadableFile {
         return run(jobs, task, argument, file);
     }

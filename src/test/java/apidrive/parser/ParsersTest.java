@@ -20,7 +20,12 @@ import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 
@@ -38,7 +43,7 @@ class ParsersTest {
     private static final Duration SHORT = Duration.ofSeconds(2);  // far more processor time than a start takes
     private static final long READ_BYTES = 4 << 20;
 
-    private Parsers parsers = new Parsers(new ParserLimits(LONG, LONG, LONG, READ_BYTES), false);
+    private Parsers parsers = new Parsers(new ParserLimits(LONG, LONG, LONG, READ_BYTES), false, 0);
 
     /** Does what its argument says. */
     public static final class Obedient implements ParserTask {
@@ -51,6 +56,8 @@ class ParsersTest {
                 case "last byte" -> Channels.newInputStream(file.position(file.size() - 1)).read();
                 case "read all" -> Channels.newInputStream(file).transferTo(OutputStream.nullOutputStream());
                 case "refuse" -> throw new UnreadableFile("No\nthanks");
+                case "heap size" -> Runtime.getRuntime().totalMemory();
+                case "use 100 MiB" -> new byte[100 << 20].length;
                 case "fill heap" -> new long[1 << 28];
                 case "fill native memory" -> Stream.generate(Deflater::new).limit(8_000).toList().size();
                 case "recurse" -> run(file, argument);
@@ -106,6 +113,25 @@ class ParsersTest {
     }
 
     @Test
+    void a_small_machine_has_one_process_for_requests_and_jobs() throws Exception {
+        parsers = new Parsers(ParserLimits.DEFAULT, false, -1);
+        Callable<String> request = () -> run("pid");
+        Callable<String> job = () -> new String(parsers.runForJob(Obedient.class, "pid", ONE_BYTE), UTF_8);
+
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            assertThat(threads.invokeAll(List.of(request, job, request))).map(Future::resultNow)
+                    .containsOnly(run("pid"));
+        }
+    }
+
+    @Test
+    void a_process_returns_the_memory_of_a_large_file() throws Exception {
+        run("use 100 MiB");
+
+        assertThat(Long.parseLong(run("heap size"))).isLessThan(50 << 20);
+    }
+
+    @Test
     void the_process_inherits_no_environment() throws Exception {
         assertThat(run("environment").split(" ")).doesNotContain("PATH", "HOME", "XDG_CONFIG_HOME");
     }
@@ -137,14 +163,14 @@ class ParsersTest {
 
     @Test
     void too_much_processor_time_is_the_fault_of_the_file() {
-        parsers = new Parsers(new ParserLimits(SHORT, LONG, LONG, READ_BYTES), false);
+        parsers = new Parsers(new ParserLimits(SHORT, LONG, LONG, READ_BYTES), false, 0);
 
         assertThatThrownBy(() -> run("loop")).isInstanceOf(UnreadableFile.class);
     }
 
     @Test
     void too_much_real_time_is_a_temporary_failure() {
-        parsers = new Parsers(new ParserLimits(LONG, SHORT, LONG, READ_BYTES), false);
+        parsers = new Parsers(new ParserLimits(LONG, SHORT, LONG, READ_BYTES), false, 0);
 
         assertThatThrownBy(() -> run("hang")).matches(BUSY::matches);
     }
@@ -173,7 +199,7 @@ class ParsersTest {
 
     @Test
     void an_idle_process_ends() throws Exception {
-        parsers = new Parsers(new ParserLimits(LONG, LONG, Duration.ZERO, READ_BYTES), false);
+        parsers = new Parsers(new ParserLimits(LONG, LONG, Duration.ZERO, READ_BYTES), false, 0);
         String pid = run("pid");
 
         await().atMost(LONG).until(() -> !isRunning(pid));

@@ -105,7 +105,7 @@ class SandboxIT {
 
     @Test
     void limits_memory_and_the_processor_time_of_each_file() throws IOException {
-        parsers = new Parsers(new ParserLimits(Duration.ofSeconds(3), LONG, LONG, 1), true);
+        parsers = new Parsers(new ParserLimits(Duration.ofSeconds(3), LONG, LONG, 1), true, 0);
 
         for (int file = 0; file < 5; file++) {
             parsers.run(Obedient.class, "compute for a second", ONE_BYTE);

@@ -6,6 +6,6 @@ public final class UnconfinedParsers {
     }
 
     public static Parsers create() {
-        return new Parsers(ParserLimits.DEFAULT, false);
+        return new Parsers(ParserLimits.DEFAULT, false, 0);
     }
 }

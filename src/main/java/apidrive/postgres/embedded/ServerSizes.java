@@ -1,10 +1,7 @@
 package apidrive.postgres.embedded;
 
-import java.lang.management.ManagementFactory;
 import java.util.Map;
 import java.util.TreeMap;
-
-import com.sun.management.OperatingSystemMXBean;
 
 /**
  * Chooses the memory and the write-ahead log (WAL) of an embedded PostgreSQL. Each size is a share of what the machine
@@ -19,7 +16,6 @@ record ServerSizes(long spareMemory, long freeSpace, long data) {
     static final int CHUNK_SEGMENT = 16;
     static final int DIRECTORY_SEGMENT = 2;
 
-    private static final long BESIDE_HEAP = 1 << 10;  // Java's threads and compiled code, and the parser processes
     private static final long MIN_BUFFERS = 128;  // PostgreSQL's default
     private static final long SMALL_MACHINE_BUFFERS = 32;  // without spare memory
     private static final long MAX_BUFFERS = 8 << 10;  // even unused buffers cost a fiftieth of their size
@@ -37,12 +33,6 @@ record ServerSizes(long spareMemory, long freeSpace, long data) {
     private static final int TEMPORARY_DIVISOR = 16;  // of the free space, for the sorts of each connection
     private static final long MIN_TEMPORARY = 1 << 10;
     private static final long MAX_TEMPORARY = 1 << 20;  // PostgreSQL accepts less than 2 TiB
-
-    /** Returns the memory of this machine or container, without the most that this process may need. */
-    static long spareMemoryOfMachine() {
-        long total = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-        return (total - Runtime.getRuntime().maxMemory()) / DiskReserve.MIB - BESIDE_HEAP;
-    }
 
     /** Returns the settings of a server for chunks. Bytes would fill any buffers, so those grow with the rows. */
     Map<String, String> ofChunks() {

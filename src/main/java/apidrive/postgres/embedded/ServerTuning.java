@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import apidrive.common.os.MachineMemory;
 import apidrive.common.text.LowerCase;
 import com.google.common.base.Joiner;
 import com.google.common.base.Suppliers;
@@ -45,7 +46,7 @@ final class ServerTuning {
     private final ServerSetup setup;
     private final ServerProcess process;
     private final Function<ServerSizes, Map<String, String>> rule;
-    private final long spareMemory = ServerSizes.spareMemoryOfMachine();
+    private final long spareMemory = MachineMemory.spareMib();
     private Supplier<Long> dataBytes = () -> 0L;
     private Map<String, String> written = Map.of();
 
