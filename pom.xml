@@ -276,7 +276,7 @@
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
-      <version>10.11.2</version>
+      <version>10.11.2</version>  <!-- oauth2-oidc-sdk is not yet built for 11 -->
     </dependency>
     <dependency>
       <groupId>com.nimbusds</groupId>
@@ -286,7 +286,7 @@
     <dependency>
       <groupId>com.eatthepath</groupId>
       <artifactId>java-otp</artifactId>
-      <version>0.4.0</version>
+      <version>1.0.0</version>
     </dependency>
     <dependency>
       <groupId>com.nulab-inc</groupId>
@@ -426,7 +426,7 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>marked</artifactId>
-      <version>18.1.3</version>
+      <version>18.4.1</version>
       <scope>runtime</scope>
     </dependency>
     <!-- In the browser: previews of CSV files; read from the class path -->
