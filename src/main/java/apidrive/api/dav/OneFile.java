@@ -51,7 +51,7 @@ public record OneFile(DavMethods methods, FileAddresses addresses, Authenticator
                 + "your changes on your computer, and open the file from the browser again"));
         Caller caller = authenticator.caller(http, Optional.of(address.identity()), Optional.empty());
         FilePath file = addresses.path(address, caller)
-                .orElseThrow(() -> FILE_NOT_FOUND.because("the file was deleted, or you no longer have access to it"));
+                .orElseThrow(() -> FILE_NOT_FOUND.because("the file is gone, or you no longer have access to it"));
         DavUrls urls = new DavUrls(http.getContextPath() + DavUrls.PREFIX + "/" + secret.text(),
                 name -> requireName(name, address, file), _ -> address.name());
         String method = http.getMethod();

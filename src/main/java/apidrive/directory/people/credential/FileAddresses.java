@@ -15,9 +15,11 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.base.identity.Identity;
+import apidrive.directory.base.path.EntryId;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Right;
+import apidrive.directory.base.secret.Secret;
 import apidrive.directory.base.secret.TokenText;
 import apidrive.directory.files.lookup.FileLookup;
 import apidrive.directory.files.lookup.PathLookup;
@@ -64,11 +66,11 @@ public record FileAddresses(Database database) {
     /**
      * An address that works.
      *
-     * @param file    the number of the file's entry; the address follows the file when it is moved
+     * @param file    follows moves within the space only, because a file in another space can have the same number
      * @param name    the name that the file had when the address was created
      * @param seenTag the tag of the bytes that the address has last read or written; empty if it cannot write
      */
-    public record Address(Identity identity, long file, String name, Optional<String> seenTag) {
+    public record Address(Identity identity, EntryId file, String name, Optional<String> seenTag) {
     }
 
     /**
@@ -79,12 +81,12 @@ public record FileAddresses(Database database) {
         caller.limit().requireNone();
         UUID account = caller.account()
                 .orElseThrow(() -> UNAUTHENTICATED.because("sign in with an account to get the address of a file"));
-        TokenText secret = TokenText.random();
         return database.inTransaction(connection -> {
             Found found = FileLookup.requireRead(connection, file, caller.withoutAdministration());
             if (file.isFolder() || Sql.exists(connection, IS_ENCRYPTED, found.space())) {
                 throw MALFORMED.because("only a file that is not encrypted can be opened in another program");
             }
+            TokenText secret = new TokenText(newId(found.space()), Secret.random());
             boolean isWritable = isWritingWanted && found.rights().has(Right.CHANGE);
             Instant endsAt = Sql.first(connection, INSERT, row -> Instants.instant(row, 1), secret.id(), secret.hash(),
                     account, caller.name(), caller.client(), found.last(), file.name(),
@@ -101,12 +103,16 @@ public record FileAddresses(Database database) {
                 : Optional.<Address>empty(), secret.id()).flatMap(found -> found);
     }
 
-    /** Returns where the file of an address is now; empty if it was deleted, or the caller may not see it there. */
+    /** Returns where the file of an address is now; empty if it has left its space, or the caller may not see it. */
     public Optional<FilePath> path(Address address, Caller caller) {
         return database.autocommit(connection -> {
-            Optional<FilePath> path = PathLookup.pathsOf(connection, List.of(address.file())).stream().findFirst();
-            return path.isPresent() && PathLookup.find(connection, path.get(), caller).isVisible() ? path
-                    : Optional.empty();
+            for (FilePath path : PathLookup.pathsOf(connection, List.of(address.file().entry()))) {
+                Found found = PathLookup.find(connection, path, caller);
+                if (found.space() == address.file().space() && found.isVisible()) {
+                    return Optional.of(path);
+                }
+            }
+            return Optional.empty();
         });
     }
 
@@ -139,10 +145,18 @@ public record FileAddresses(Database database) {
         database.update(sql, value, address.identity().requireSession());
     }
 
+    /** The id of an address ends with the number of its file's space. The rest is random. */
+    private static UUID newId(int space) {
+        UUID random = UUID.randomUUID();
+        return new UUID(random.getMostSignificantBits(), random.getLeastSignificantBits() << Integer.SIZE | space);
+    }
+
     private static Address address(ResultSet row) throws SQLException {
+        UUID id = row.getObject("id", UUID.class);
+        EntryId file = new EntryId((int) id.getLeastSignificantBits(), row.getLong("file"));
         Identity identity = new Identity(row.getString("name"), Optional.of(row.getObject("account", UUID.class)),
-                false, Optional.of(row.getObject("id", UUID.class)), Optional.empty());
-        return new Address(identity, row.getLong("file"), row.getString("file_name"),
+                false, Optional.of(id), Optional.empty());
+        return new Address(identity, file, row.getString("file_name"),
                 Optional.ofNullable(row.getString("seen_tag")));
     }
 }

@@ -16,6 +16,7 @@ import apidrive.http.FileUrl;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
+import apidrive.testing.TestFiles;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -108,6 +109,20 @@ class FileAddressTest extends TwoPeople {
         assertThat(ada.files().read(teamFolder + "renamed.xlsx")).isEqualTo("saved");
         ada.files().delete(teamFolder + "renamed.xlsx").is(204);
         program.put(address, "again").is(404);
+    }
+
+    @Test
+    void stays_in_its_space_when_another_has_the_same_number() {
+        write(ada, "plan");
+        moveAndRestore(ada, ada.name(), "plan", team);
+        TestFiles.share(ada.browser(), ada.name() + "/plan", "With", bob.name(), "Rights", List.of("read", "change"));
+        List<String> spaces = List.of(team, ada.name());
+        spaces.forEach(space -> ada.browser().write(FILES + space + "/plan", "of " + space));
+
+        for (String space : spaces) {
+            String address = bob.browser().post(FILES + space + "/plan?address").ok().text("Url").orElseThrow();
+            assertThat(program.read(path(address))).isEqualTo("of " + space);
+        }
     }
 
     @Test

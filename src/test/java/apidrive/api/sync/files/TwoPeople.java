@@ -1,12 +1,14 @@
 package apidrive.api.sync.files;
 
 import static apidrive.http.FileUrl.encoded;
+import static apidrive.testing.TestFiles.FILES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
+import apidrive.common.wire.Document;
 import apidrive.app.Shared;
 import apidrive.app.TestNode;
 import apidrive.testing.Reply;
@@ -56,6 +58,13 @@ abstract class TwoPeople {
     static List<String> paths(SyncApp app, Reply multistatus) {
         return SyncApp.properties(multistatus, "d:href").keySet().stream()
                 .map(url -> url.substring(app.base().length())).toList();
+    }
+
+    /** Moves a file or folder to another space, and restores it from the trash. Both then have the same number. */
+    static void moveAndRestore(SyncApp app, String space, String path, String toSpace) {
+        app.browser().post(FILES + space + "/" + path + "?move=" + path + "&space=" + toSpace).ok();
+        Document item = app.browser().get(FILES + space + "/?trash").ok().documents("Entries").getLast();
+        app.browser().post(FILES + space + "/?restore=" + item.members().get("Number")).ok();
     }
 
     void shareWithBob(String path) {
