@@ -49,7 +49,8 @@ public record OneFile(DavMethods methods, FileAddresses addresses, Authenticator
     Answer answer(HttpServletRequest http, TokenText secret) throws IOException {
         Address address = addresses.find(secret).orElseThrow(() -> FORBIDDEN.because("this address has ended; save "
                 + "your changes on your computer, and open the file from the browser again"));
-        Caller caller = authenticator.caller(http, Optional.of(address.identity()), Optional.empty());
+        Caller caller = authenticator.caller(http, Optional.of(address.identity()), Optional.empty())
+                .askedBy(address.asker());
         FilePath file = addresses.path(address, caller)
                 .orElseThrow(() -> FILE_NOT_FOUND.because("the file is gone, or you no longer have access to it"));
         DavUrls urls = new DavUrls(http.getContextPath() + DavUrls.PREFIX + "/" + secret.text(),

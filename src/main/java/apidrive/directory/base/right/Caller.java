@@ -134,6 +134,20 @@ public record Caller(String name, String client, boolean isAdministrator, Option
                 ? Optional.of(UUID.fromString(name.substring(Subjects.LINK.length()))) : Optional.empty();
     }
 
+    /** Returns the caller as the address of a file, for which this credential or session has asked. */
+    public Caller askedBy(UUID signIn) {
+        return withSubject(Subjects.ASKED_BY + signIn);
+    }
+
+    /**
+     * The credential or session that the logs of changes and reads name. For the address of a file it is the one that
+     * has asked for it, or a thief could hide from alerts and from the undo behind a new address for each file.
+     */
+    public Optional<UUID> loggedSignIn() {
+        return otherSubjects.stream().filter(subject -> subject.startsWith(Subjects.ASKED_BY)).findFirst()
+                .map(subject -> UUID.fromString(subject.substring(Subjects.ASKED_BY.length()))).or(actor()::signIn);
+    }
+
     /** Returns the caller with the session that was just opened for it. */
     public Caller withSession(UUID id) {
         return new Caller(name, client, isAdministrator, account, secret, otherSubjects, lockTokens, credential, limit,

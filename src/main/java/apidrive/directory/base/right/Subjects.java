@@ -22,6 +22,8 @@ public final class Subjects {
             "(subject LIKE 'account %' OR space NOT IN (SELECT space FROM directory.space WHERE name = 'hifadhi'))";
     /** Marks a {@linkplain Caller#asGuest guest}. No right names it. */
     static final String GUEST = "guest";
+    /** Begins the mark of a {@linkplain Caller#askedBy file's address}. No right names it. */
+    static final String ASKED_BY = "asked by ";
     static final String LINK = "link ";
     private static final String ACCOUNT = "account ";
 

@@ -81,7 +81,7 @@ public final class ChangeTable {
                 Sql.array(connection, "boolean", events,
                         event -> event.removal().filter(Removal::isNewMarker).isPresent()),
                 Sql.array(connection, "uuid", rows, row -> row.caller().account().orElse(null)),
-                Sql.array(connection, "uuid", rows, row -> row.caller().actor().signIn().orElse(null)),
+                Sql.array(connection, "uuid", rows, row -> row.caller().loggedSignIn().orElse(null)),
                 Sql.array(connection, "uuid", events, event -> event.rewind().map(OfRewind::id).orElse(null)),
                 Sql.array(connection, "uuid", events, event -> event.rewind().flatMap(OfRewind::undone).orElse(null)));
     }

@@ -54,7 +54,7 @@ public final class ReadTable {
     /** The parts of a {@link Caller} that the log has. {@code credential} may be the id of a session. */
     record Reader(String name, Optional<UUID> account, Optional<UUID> credential, Optional<UUID> link, String client) {
         static Reader of(Caller caller) {
-            return new Reader(caller.name(), caller.account(), caller.actor().signIn(), caller.link(),
+            return new Reader(caller.name(), caller.account(), caller.loggedSignIn(), caller.link(),
                     caller.client());
         }
     }

@@ -48,7 +48,7 @@ public record FileAddresses(Database database) {
                    ) AS maker (credential, parent, provider, user_agent, ends_at)
             RETURNING ends_at""";
     private static final String FIND = """
-            SELECT id, hash, account, account.name, file, file_name, seen_tag
+            SELECT id, hash, account, account.name, COALESCE(parent, credential) AS asker, file, file_name, seen_tag
               FROM directory.session JOIN directory.account USING (account)
              WHERE id = ? AND kind = 'file' AND ends_at > now() AND NOT is_disabled AND NOT is_paused""";
     private static final String SET_SEEN = "UPDATE directory.session SET seen_tag = ? WHERE id = ?";
@@ -66,11 +66,12 @@ public record FileAddresses(Database database) {
     /**
      * An address that works.
      *
+     * @param asker   the credential or session that has asked for the address
      * @param file    follows moves within the space only, because a file in another space can have the same number
      * @param name    the name that the file had when the address was created
      * @param seenTag the tag of the bytes that the address has last read or written; empty if it cannot write
      */
-    public record Address(Identity identity, EntryId file, String name, Optional<String> seenTag) {
+    public record Address(Identity identity, UUID asker, EntryId file, String name, Optional<String> seenTag) {
     }
 
     /**
@@ -156,7 +157,7 @@ public record FileAddresses(Database database) {
         EntryId file = new EntryId((int) id.getLeastSignificantBits(), row.getLong("file"));
         Identity identity = new Identity(row.getString("name"), Optional.of(row.getObject("account", UUID.class)),
                 false, Optional.of(id), Optional.empty());
-        return new Address(identity, file, row.getString("file_name"),
+        return new Address(identity, row.getObject("asker", UUID.class), file, row.getString("file_name"),
                 Optional.ofNullable(row.getString("seen_tag")));
     }
 }

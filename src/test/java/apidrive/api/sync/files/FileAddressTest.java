@@ -126,6 +126,24 @@ class FileAddressTest extends TwoPeople {
     }
 
     @Test
+    void the_logs_name_the_sign_in_that_has_asked_for_it() {
+        List<TestClient> askers = List.of(bob.client(), bob.browser());
+        for (TestClient asker : askers) {
+            for (String address : List.of(address(asker), address(asker))) {
+                program.read(address);
+                program.put(address, address).is(204);
+            }
+        }
+
+        List<Document> actors = bob.browser().get("/api/drive/actors").ok().documents("Actors");
+        assertThat(actors).hasSameSizeAs(askers);
+        for (Document actor : actors) {
+            String id = actor.text("Id").orElseThrow();
+            assertThat(bob.browser().get("/api/drive/reads/credentials/" + id).ok().documents("Entries")).isNotEmpty();
+        }
+    }
+
+    @Test
     void has_the_rights_that_the_person_has_now() {
         String address = address(bob.browser());
 
