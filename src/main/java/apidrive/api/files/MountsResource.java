@@ -18,6 +18,7 @@ import apidrive.directory.features.mount.Mount;
 import apidrive.directory.features.mount.MountChanges;
 import apidrive.directory.features.mount.MountTarget;
 import apidrive.directory.features.mount.Mounts;
+import apidrive.directory.features.search.TreeQuery.Top;
 import apidrive.directory.protocols.dav.Resource;
 import apidrive.directory.protocols.dav.Resources;
 import apidrive.http.Fields;
@@ -57,11 +58,11 @@ public final class MountsResource {
         List<Mount> rest = Mounts.of(database, caller).all().stream().filter(mount -> mount.id() > afterId).toList();
         long lastId = rest.size() > PAGE ? rest.get(PAGE - 1).id() : Long.MAX_VALUE;
         List<Mount> page = rest.stream().filter(mount -> mount.id() <= lastId).toList();
-        Map<Long, Resource> targets = new HashMap<>();
+        Map<Top, Resource> targets = new HashMap<>();
         new Resources(database).forEachById(page.stream().filter(mount -> mount.target().isPresent()).map(Mount::id)
-                .toList(), caller, found -> targets.put(found.id(), found));
+                .toList(), caller, found -> targets.put(new Top(found.path().space(), found.id()), found));
         return new Document().with("Mounts", page.stream().map(mount ->
-                        describe(mount, mount.target().map(_ -> targets.get(mount.id())))))
+                        describe(mount, mount.target().map(to -> targets.get(new Top(to.space(), to.entry()))))))
                 .with("Next", page.size() < rest.size() ? Long.toString(lastId) : null);
     }
 

@@ -36,6 +36,7 @@ public final class Mounts {
             withoutMount.clear();
             Sql.each(connection, FIND, this::add, caller.account().orElseThrow(), caller.credential().orElse(null),
                     caller.session().orElse(null), MAX_SHARES);
+            Namesakes.remove(connection, caller, rows, withoutMount);
             return null;
         });
         if (own == null) {

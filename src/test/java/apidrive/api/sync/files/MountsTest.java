@@ -232,6 +232,44 @@ class MountsTest extends TwoPeople {
                 bob.browser().json("PUT", MOUNTS + "/" + project, "Name", name).status())).containsOnly(400);
     }
 
+    @Test
+    void a_later_share_with_the_same_number_takes_over_no_mount() {
+        SyncApp eve = SyncApp.invite(admin, "eve");
+        admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + eve.name());
+        write(eve, "Plans/copied");
+        moveAndRestore(eve, eve.name(), "Plans/", team);
+        ada.browser().post(FILES + teamFolder + "Plans/?move=Plans/&space=" + ada.name()).ok();
+        shareForEditing("Plans/");
+        names("");
+
+        TestFiles.share(eve.browser(), eve.name() + "/Plans/", "With", bob.name(), "Rights", List.of("read", "add"));
+
+        assertThat(targets("Plans")).containsExactly(ada.name() + "/Plans/");
+        write(bob, "Plans/secret");
+        assertThat(ada.files().read("Plans/secret")).isEqualTo("Plans/secret");
+    }
+
+    @Test
+    void a_share_with_the_same_number_does_not_pass_for_a_restricted_folder() {
+        SyncApp manager = SyncApp.invite(admin, "manager");
+        admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + manager.name() + "?role=manager");
+        write(ada, "Staff/copied");
+        moveAndRestore(ada, ada.name(), "Staff/", team);
+        shareForEditing("Staff/");
+        String group = manager.browser().json("POST", FILES + teamFolder + "Staff/?restrict", "Members", List.of())
+                .ok().text("Group").orElseThrow();
+
+        assertThat(names(teamFolder)).isEmpty();
+        admin.ok("PUT", "/api/admin/accounts/" + group + "/members/" + bob.name());
+        assertThat(targets("Staff")).containsExactly(group + "/");
+    }
+
+    private List<String> targets(String name) {
+        return bob.browser().get(MOUNTS).ok().documents("Mounts").stream()
+                .filter(mount -> mount.text("Name").orElseThrow().equals(name))
+                .flatMap(mount -> mount.text("Target").stream()).toList();
+    }
+
     private Set<String> names(String folder) {
         return bob.list(folder, TAG).keySet();
     }
