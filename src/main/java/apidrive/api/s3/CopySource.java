@@ -2,6 +2,7 @@ package apidrive.api.s3;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,14 +12,16 @@ import apidrive.api.s3.convert.ObjectHeaders;
 import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.request.Operation;
 import apidrive.common.wire.HeaderText;
+import apidrive.directory.features.access.Denial;
 import apidrive.directory.protocols.s3.KeyVersion;
 import apidrive.directory.protocols.s3.ObjectKey;
 import apidrive.drive.Drive;
 import apidrive.http.Answer;
 import apidrive.http.FileUrl;
 
-/** The source of CopyObject or UploadPartCopy, with its conditions and the sender's drive in its bucket. */
-record CopySource(ObjectKey key, Optional<String> versionId, S3Conditions conditions, Drive drive) {
+/** The source of CopyObject or UploadPartCopy, with the sender's drive in its bucket, and the denials there. */
+record CopySource(ObjectKey key, Optional<String> versionId, S3Conditions conditions, Drive drive,
+        List<Denial> denials) {
     private static final Pattern PATH = Pattern.compile("(?s)/?([^/]+)/(.+)");
 
     /** Reads the headers of the request. Throws MALFORMED and FORBIDDEN. */
@@ -32,7 +35,7 @@ record CopySource(ObjectKey key, Optional<String> versionId, S3Conditions condit
         Optional<String> versionId = Stream.of(pathAndVersion).skip(1).findFirst();
         BucketResolver.Target target = call.resolver().source(path.group(1), path.group(2), versionId.isPresent());
         return new CopySource(new ObjectKey(target.space(), path.group(1), path.group(2)), versionId,
-                S3Conditions.of(call.request(), Operation.COPY_SOURCE + "-"), target.drive());
+                S3Conditions.of(call.request(), Operation.COPY_SOURCE + "-"), target.drive(), target.denials());
     }
 
     /** Adds the id of the version that was copied, unless its bucket never had versioning. */

@@ -15,6 +15,8 @@ import apidrive.api.s3.convert.S3Conditions;
 import apidrive.api.s3.format.S3Error;
 import apidrive.api.s3.format.S3Xml;
 import apidrive.api.s3.request.Features;
+import apidrive.api.s3.request.IamActions;
+import apidrive.api.s3.request.Operation;
 import apidrive.api.s3.request.S3Request;
 import apidrive.common.text.UpperCase;
 import apidrive.common.tree.Label;
@@ -86,6 +88,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         S3Request request = call.request();
         boolean replaces = isReplaced("x-amz-metadata-directive");
         boolean replacesTags = isReplaced("x-amz-tagging-directive");
+        Map<String, String> sentTags = replacesTags ? Tagging.ofHeader(request) : Map.of();
         ObjectLock lock = LockHeaders.read(request);
         if (source.key().equals(call.key()) && source.versionId().isEmpty() && !replaces && !replacesTags
                 && request.header(Features.ENCRYPTION).isEmpty() && request.header(Label.STORAGE_CLASS).isEmpty()
@@ -95,8 +98,18 @@ record ObjectWrites(S3Storage storage, S3Call call) {
         return new Keys.Copy(source.key(), source.versionId(), source::require,
                 label -> replaces ? ObjectHeaders.label(request) : ObjectHeaders.withStorageClass(request, label),
                 replaces ? Optional.of(ObjectHeaders.metadata(request)) : Optional.empty(),
-                replacesTags ? Optional.of(Tagging.ofHeader(request)) : Optional.empty(), Acls.ofHeader(request),
-                lock);
+                tags -> replacesTags ? sentTags : requireCopyable(tags, source), Acls.ofHeader(request), lock);
+    }
+
+    /** Returns the tags of the source. As at Amazon, copying any also counts as reading and as setting them. */
+    private Map<String, String> requireCopyable(Map<String, String> tags, CopySource source) {
+        if (!tags.isEmpty()) {
+            call.resolver().requireNotDenied(source.denials(), IamActions.of(Operation.GET_OBJECT_TAGGING,
+                    source.versionId().isPresent()), source.key().bucket(), source.key().key());
+            call.resolver().requireNotDenied(call.denials(), IamActions.of(Operation.PUT_OBJECT_TAGGING, false),
+                    call.bucket(), call.request().key());
+        }
+        return tags;
     }
 
     private boolean isReplaced(String header) {
@@ -126,7 +139,7 @@ record ObjectWrites(S3Storage storage, S3Call call) {
             Upload upload = new Upload(bytes, source.size(), copy.label().apply(ObjectHeaders.label(source)),
                     copy.metadata().or(() -> source.file().map(FileVersion::metadata)).orElse(Map.of()));
             Precondition condition = S3Conditions.ofWrite(call.request());
-            KeyAttributes attributes = new KeyAttributes(copy.tags().orElse(Map.of()), Map.of(), copy.acl());
+            KeyAttributes attributes = new KeyAttributes(copy.tags().apply(Map.of()), Map.of(), copy.acl());
             StoredUpload stored = call.drive().store(check(upload, copy.lock(), condition), upload);
             return Optional.of(new Keys.Copied(source, stored.commit(draft -> storage.keys()
                     .put(call.key(), call.caller(), draft.withLock(copy.lock()), attributes, condition))));

@@ -24,6 +24,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3Configuration;
+import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
 import software.amazon.awssdk.services.s3.model.DeletedObject;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
@@ -129,6 +130,19 @@ class DenialsTest {
                 () -> owner.putObject(r -> r.bucket(bucket).key("b").tagging("private"), RequestBody.empty()));
         owner.putObject(r -> r.bucket(bucket).key("b").acl("private"), RequestBody.empty());
         owner.deleteObject(r -> r.bucket(bucket).key("open"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"s3:GetObjectTagging, open", "s3:PutObjectTagging, b"})
+    void a_copy_that_brings_tags_reads_and_sets_them(String action, String key) {
+        owner.putObject(r -> r.bucket(bucket).key("open").tagging("colour=red"), RequestBody.fromString("text"));
+        setPolicy("{'Effect':'Deny','Principal':'*','Action':'" + action + "','Resource':'ARN/" + key + "'}");
+        CopyObjectRequest copy = CopyObjectRequest.builder().sourceBucket(bucket).sourceKey("open")
+                .destinationBucket(bucket).destinationKey("b").build();
+
+        assertDenied(() -> owner.copyObject(copy));
+        owner.copyObject(copy.copy(r -> r.taggingDirective("REPLACE")));
+        owner.copyObject(copy.copy(r -> r.sourceKey("kept/a")));
     }
 
     @Test

@@ -55,10 +55,11 @@ public final class Keys {
      *
      * @param check gets the source, and throws if it does not exist or must not be copied
      * @param label gets the label of the source, and returns that of the copy
+     * @param tags  the same for the tags
      */
     public record Copy(ObjectKey source, Optional<String> versionId, Consumer<Optional<KeyVersion>> check,
-            UnaryOperator<Label> label, Optional<Map<String, String>> metadata, Optional<Map<String, String>> tags,
-            CannedAcl acl, ObjectLock lock) {
+            UnaryOperator<Label> label, Optional<Map<String, String>> metadata,
+            UnaryOperator<Map<String, String>> tags, CannedAcl acl, ObjectLock lock) {
     }
 
     /** The version that was copied, and its copy. */
@@ -133,7 +134,7 @@ public final class Keys {
                     object.digests(), copy.label().apply(object.label())), original.encrypted(),
                     copy.metadata().orElse(original.metadata()),
                     copy.metadata().isPresent() ? FileStat.NONE : original.stat(), copy.lock());
-            KeyAttributes attributes = new KeyAttributes(copy.tags().orElse(source.attributes().tags()),
+            KeyAttributes attributes = new KeyAttributes(copy.tags().apply(source.attributes().tags()),
                     source.attributes().checksum(), copy.acl());
             return new Copied(source, write(change, to, draft, attributes, condition, UUID.randomUUID()));
         });
