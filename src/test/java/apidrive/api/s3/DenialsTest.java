@@ -198,7 +198,9 @@ class DenialsTest {
         s3.person().ok("POST", "/api/drive/files/owner/" + bucket + "/?move=/renamed/");
 
         assertDenied(() -> owner.listObjects(r -> r.bucket("renamed")));
-        assertThat(owner.getBucketPolicy(r -> r.bucket("renamed")).policy()).contains("Deny").doesNotContain("Allow");
+        String policy = owner.getBucketPolicy(r -> r.bucket("renamed")).policy();
+        assertThat(policy).contains("Deny", ":::renamed/*").doesNotContain("Allow", bucket);
+        owner.putBucketPolicy(r -> r.bucket("renamed").policy(policy));
     }
 
     @Test

@@ -53,7 +53,7 @@ public record BucketAccess(Directory directory, Database database) {
     /**
      * What the owner of a bucket has set.
      *
-     * @param policy   as the client sent it; only its denials once the bucket has been closed
+     * @param policy   as the client sent it; only its denials once the bucket has been closed or renamed
      * @param isPublic whether the policy or the bucket's ACL allows anything now to everybody or to all accounts
      */
     public record Settings(Optional<String> policy, CannedAcl acl, AccessControls controls, boolean isPublic) {
@@ -67,7 +67,7 @@ public record BucketAccess(Directory directory, Database database) {
         return database.inSnapshot(connection -> {
             Bucket bucket = Bucket.requireVisible(connection, space, name, caller);
             Roles.require(connection, space, caller.withoutLimit(), GroupRole.VIEWER, "see the settings of a bucket");
-            return read(connection, bucket);
+            return read(connection, bucket, name);
         });
     }
 
@@ -117,7 +117,7 @@ public record BucketAccess(Directory directory, Database database) {
         directory.run(Action.CONFIGURE, path, caller, change -> {
             Bucket bucket = Bucket.require(change.connection(), space, name, caller, Right.CHANGE);
             Roles.require(change.connection(), space, caller, GroupRole.EDITOR, "change who may use a bucket");
-            step.on(new BucketShare(change, path, bucket), read(change.connection(), bucket));
+            step.on(new BucketShare(change, path, bucket), read(change.connection(), bucket, name));
             change.log(Action.CONFIGURE, EntryPath.of(change.folder(path)));
         });
     }
@@ -149,12 +149,12 @@ public record BucketAccess(Directory directory, Database database) {
         share.update();
     }
 
-    private static Settings read(Connection connection, Bucket bucket) throws SQLException {
+    private static Settings read(Connection connection, Bucket bucket, String name) throws SQLException {
         AccessControls controls = AccessControls.read(connection, bucket);
         boolean isPublic = Sql.exists(connection, IS_PUBLIC, bucket.space(), bucket.entry());
         return Sql.first(connection, READ, row -> {
             Optional<String> policy = row.getString(1) != null ? Optional.of(row.getString(1))
-                    : Optional.ofNullable(row.getString(3)).map(BucketPolicy::withoutGrants);
+                    : Optional.ofNullable(row.getString(3)).map(text -> BucketPolicy.denialsOf(text, name));
             return new Settings(policy, CannedAcl.parse(row.getString(2)), controls, isPublic);
         }, bucket.space(), bucket.entry()).orElseThrow();
     }

@@ -75,11 +75,22 @@ record BucketPolicy(String bucket, Function<String, Optional<String>> accounts) 
         return statement.get("Effect").equals("Deny");
     }
 
-    /** Returns a valid policy without the statements that allow something. */
-    static String withoutGrants(String text) {
+    /**
+     * Returns what is left of a valid policy after its bucket was closed or renamed: the statements that deny, with
+     * the present name. If nothing differs, the text stays as the client sent it.
+     */
+    static String denialsOf(String text, String bucket) {
         List<Map<String, Object>> all = statements(text);
-        List<Document> denials = all.stream().filter(BucketPolicy::isDeny).map(Document::of).toList();
-        return denials.size() == all.size() ? text : Format.toJson(document(text).with("Statement", denials));
+        List<Document> denials = all.stream().filter(BucketPolicy::isDeny).map(one -> renamed(one, bucket)).toList();
+        return denials.stream().map(Document::members).toList().equals(all) ? text
+                : Format.toJson(document(text).with("Statement", denials));
+    }
+
+    private static Document renamed(Map<String, Object> statement, String bucket) {
+        List<String> sent = texts(statement.get("Resource"));
+        List<String> present = sent.stream()
+                .map(arn -> arn.replaceFirst("(?<=^arn:aws:s3:::)[^/*]+", Matcher.quoteReplacement(bucket))).toList();
+        return present.equals(sent) ? Document.of(statement) : Document.of(statement).with("Resource", present);
     }
 
     /** Returns a Resource with its bucket in group 1, and any key in group 2. */
