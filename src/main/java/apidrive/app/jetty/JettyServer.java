@@ -19,7 +19,6 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
-import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
@@ -78,8 +77,9 @@ public final class JettyServer {
         http.setRequestHeaderSize(HeaderMemory.MAX_CHARACTERS);
         http.setMaxResponseHeaderSize(RESPONSE_HEADER_BYTES);
         http.setUriCompliance(ANY_FILE_NAME);
-        // With TLS, any Host is allowed: health checks use an address that no certificate names.
-        http.addCustomizer(tls.isPresent() ? new SecureRequestCustomizer(false) : (request, _) -> asPlain(request));
+        if (tls.isPresent()) {  // any Host is allowed: health checks use an address that no certificate names
+            http.addCustomizer(new SecureRequestCustomizer(false));
+        }
         this.connector = addConnector(serve.port(), http);
         config.protocols().ports().keySet().forEach(other -> addConnector(other, http));
         webapp.setContextPath("/");
@@ -92,16 +92,6 @@ public final class JettyServer {
         server.setHandler(new GracefulHandler(webapp));
         server.setStopTimeout(STOP_MILLIS);
         serve.accessLog().ifPresent(file -> server.setRequestLog(new AccessLog(file)));
-    }
-
-    /** Jetty calls any request secure whose first line has an https URL, also on a connection without TLS. */
-    private static Request asPlain(Request request) {
-        return !request.isSecure() ? request : new Request.Wrapper(request) {
-            @Override
-            public boolean isSecure() {
-                return false;
-            }
-        };
     }
 
     private ServerConnector addConnector(int port, HttpConfiguration http) {

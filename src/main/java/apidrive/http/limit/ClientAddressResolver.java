@@ -39,7 +39,13 @@ public final class ClientAddressResolver {
 
     /** Whether the client uses TLS, to this server or to a trusted proxy in front of it. */
     public static boolean isSecure(ClientAddresses addresses, HttpServletRequest request) {
-        return request.isSecure() || proxyReportsTls(addresses, request);
+        return containerReportsTls(request) || proxyReportsTls(addresses, request);
+    }
+
+    /** Jetty calls any request secure whose first line has an https URL, so there the connection must have TLS. */
+    private static boolean containerReportsTls(HttpServletRequest request) {
+        return request.isSecure() && (!request.getServletContext().getServerInfo().startsWith("jetty")
+                || request.getServletConnection().isSecure());
     }
 
     private static boolean proxyReportsTls(ClientAddresses addresses, HttpServletRequest request) {

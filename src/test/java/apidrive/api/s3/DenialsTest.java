@@ -5,12 +5,14 @@ import static apidrive.testing.TestAccounts.invite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 import apidrive.app.TestNode;
+import apidrive.legacy.sos.Raw;
 import apidrive.testing.TestClient;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -85,6 +87,14 @@ class DenialsTest {
         assertThat(owner.getBucketPolicy(r -> r.bucket(bucket)).policy()).isEqualTo(policy);
         owner.deleteBucketPolicy(r -> r.bucket(bucket));
         put(owner, "b");
+    }
+
+    @Test
+    void an_https_url_on_a_plain_connection_is_not_tls() throws IOException {
+        setPolicy(PUBLIC, TLS_ONLY);
+
+        assertThat(Raw.exchange(node.uri("/").getPort(), "GET https://localhost/s3/" + bucket + "/open HTTP/1.1\r\n"
+                + "Host: localhost\r\nConnection: close\r\n\r\n")).startsWith("HTTP/1.1 403").contains("without TLS");
     }
 
     @Test
