@@ -149,7 +149,6 @@ export async function allShares(route) {
   return shares.sort((one, other) => new Date(other.CreatedAt).getTime() - new Date(one.CreatedAt).getTime());
 }
 
-/** The name of the person who made a share. The API has English words for those without an account. */
-export const creatorOf = ({ CreatedBy }) =>
-  new Map([['An administrator', t('An administrator')], ['A former colleague', t('A former colleague')]])
-    .get(CreatedBy) ?? CreatedBy;
+/** The name of the person who made a share. */
+export const creatorOf = ({ CreatedBy, CreatorKind }) =>
+  ({ token: t('An administrator'), deleted: t('A former colleague') })[CreatorKind] ?? CreatedBy;

@@ -28,7 +28,7 @@ public final class ShareDocuments {
                 .with("With", share.with().orElse(null))
                 .with("WithDisplayName", share.withDisplayName().orElse(null)).with("Rights", share.rights().texts())
                 .with("EndsAt", share.endsAt().orElse(null)).with("CreatedBy", share.createdBy())
-                .with("CreatedAt", share.createdAt())
+                .with("CreatorKind", creatorKind(share)).with("CreatedAt", share.createdAt())
                 .with("HasPassword", share.hasPassword())
                 .with("MaxDownloads", share.link().flatMap(Share.Link::maxDownloads).orElse(null))
                 .with("Downloads", share.link().map(Share.Link::downloads).orElse(0L))
@@ -37,5 +37,9 @@ public final class ShareDocuments {
                 .with("Note", share.presentation().note()).with("Label", share.presentation().label())
                 .with("HidesDownload", share.presentation().hidesDownload()).with("IsWithGroup", share.isWithGroup())
                 .with("Url", url.orElse(null));
+    }
+
+    private static String creatorKind(Share share) {
+        return share.creatorName().map(_ -> "account").orElse(share.creator().isEmpty() ? "token" : "deleted");
     }
 }

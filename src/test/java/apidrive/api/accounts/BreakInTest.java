@@ -154,6 +154,8 @@ class BreakInTest {
 
         admin.ok("DELETE", ACCOUNTS + name);
 
+        assertThat(admin.get(REVIEW + "?kind=share&account=" + name).all("Entries.Details.CreatorKind"))
+                .containsExactly("deleted");
         assertThat(removeAll(admin, "?account=" + name)).containsExactly("share");
     }
 

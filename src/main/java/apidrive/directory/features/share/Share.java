@@ -28,12 +28,12 @@ import apidrive.directory.base.right.Rights;
  * @param with      name of the account or group, or the address; empty for a link and for everybody. For a bucket:
  *                  {@code everybody}, {@code all accounts}, or names with commas; empty if no grant is in force
  * @param creator   the owner, who created the share or took it over; empty for an administrator's token
- * @param createdBy display name of the creator
+ * @param creatorName     display name of the creator; empty if there is none, or the account has been deleted
  * @param withDisplayName display name of the account or group, or of those that a bucket names; otherwise empty
  */
 public record Share(UUID id, FilePath path, boolean isInTrash, String subject, Optional<String> with, Rights rights,
-        Optional<Instant> endsAt, Optional<UUID> creator, String createdBy, Instant createdAt, Optional<Link> link,
-        EntryId entry, ShareState state, Optional<String> withDisplayName, boolean isWithGroup,
+        Optional<Instant> endsAt, Optional<UUID> creator, Optional<String> creatorName, Instant createdAt,
+        Optional<Link> link, EntryId entry, ShareState state, Optional<String> withDisplayName, boolean isWithGroup,
         Presentation presentation) {
     /** The query that {@link #of} reads, without its WHERE clause. */
     public static final String SELECT = """
@@ -42,8 +42,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
                             CASE WHEN subject = 'bucket' THEN directory.audience(share.space, share.entry) END)
                        AS receiver_name,
                    may_see, may_read, may_add, may_change, may_delete, ends_at, creator,
-                   CASE WHEN creator IS NULL THEN 'An administrator'
-                        ELSE COALESCE(author.display_name, 'A former colleague') END AS created_by, share.created_at,
+                   author.display_name AS creator_name, share.created_at,
                    secret, password, max_downloads, downloads, share.space, share.entry, state,
                    note, label, hides_download,
                    CASE WHEN subject = 'bucket' THEN directory.audience_display_names(share.space, share.entry)
@@ -99,6 +98,11 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
         return link.flatMap(Link::passwordHash).isPresent();
     }
 
+    /** The display name of the creator, or English words for one without an account. */
+    public String createdBy() {
+        return creatorName.orElse(creator.isEmpty() ? "An administrator" : "A former colleague");
+    }
+
     public boolean isCreatedBy(Caller caller) {
         return creator.isPresent() && creator.equals(caller.account());
     }
@@ -118,7 +122,7 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
     public static Page<Share> page(Connection connection, String query, PageLimit limit, Object... values)
             throws SQLException {
         PageBuilder<Share> page = new PageBuilder<>(limit,
-                share -> share.path.pageBytes() + PageLimit.bytes(share.createdBy)
+                share -> share.path.pageBytes() + PageLimit.bytes(share.createdBy())
                         + PageLimit.bytes(share.presentation.note() + share.presentation.label()));
         return page.read(connection, query + " LIMIT " + page.wanted(), Share::of, values);
     }
@@ -136,9 +140,9 @@ public record Share(UUID id, FilePath path, boolean isInTrash, String subject, O
         return new Share(row.getObject("id", UUID.class), FilePath.parse(row.getString("name"), row.getString("path")),
                 row.getBoolean("is_in_trash"), row.getString("subject"),
                 Optional.ofNullable(row.getString("receiver_name")), Rights.of(row), Instants.nullable(row, "ends_at"),
-                Optional.ofNullable(row.getObject("creator", UUID.class)), row.getString("created_by"),
-                Instants.instant(row, "created_at"), link, new EntryId(row.getInt("space"), row.getLong("entry")),
-                ShareState.parse(row.getString("state")),
+                Optional.ofNullable(row.getObject("creator", UUID.class)),
+                Optional.ofNullable(row.getString("creator_name")), Instants.instant(row, "created_at"), link,
+                new EntryId(row.getInt("space"), row.getLong("entry")), ShareState.parse(row.getString("state")),
                 Optional.ofNullable(row.getString("receiver_display_name")), row.getBoolean("is_group"),
                 new Presentation(row.getString("note"), row.getString("label"), row.getBoolean("hides_download")));
     }
