@@ -38,7 +38,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 /**
  * Three people change two groups at random, through the sync apps' protocol, S3, WebDAV and the browser's API. Then
  * one person, or one app password, is undone. The model knows only the listings before and after each request. Each
- * write has a size of its own. {@code -Dapidrive-test.seed} repeats a run.
+ * write has a size of its own. Only a thorough run draws a new seed; {@code -Dapidrive-test.seed} repeats it.
  */
 class UndoModelTest {
     private static final List<String> SPACES = List.of("team", "side");
@@ -59,7 +59,7 @@ class UndoModelTest {
         }
     }
 
-    private final long seed = Long.getLong("apidrive-test.seed", System.nanoTime());
+    private final long seed = Long.getLong("apidrive-test.seed", Rounds.of(1, new Random().nextInt()));
     private final Random random = new Random(seed);
     private final TestNode node = TestNode.start();
     private final TestClient admin = administrator(node);
