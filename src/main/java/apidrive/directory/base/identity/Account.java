@@ -49,4 +49,11 @@ public record Account(UUID id, String name, String displayName, boolean isGroup,
         }
         return label;
     }
+
+    /** Returns the start of any text that fits a {@link #label}, with spaces for control characters. */
+    public static String fitLabel(String text) {
+        String plain = text.replaceAll("\\p{Cc}", " ").strip();
+        boolean splitsPair = plain.length() > MAX_LABEL && Character.isLowSurrogate(plain.charAt(MAX_LABEL));
+        return plain.substring(0, Math.min(plain.length(), splitsPair ? MAX_LABEL - 1 : MAX_LABEL)).strip();
+    }
 }

@@ -83,6 +83,11 @@ public final class Accounts {
         public static Draft person(String name, Optional<String> displayName, Optional<String> email) {
             return new Draft(name, displayName, false, false, email);
         }
+
+        /** A group whose display name is {@linkplain Account#fitLabel made from} any text. */
+        public static Draft group(String name, String text) {
+            return new Draft(name, Optional.of(Account.fitLabel(text)), true, false, Optional.empty());
+        }
     }
 
     private final Database database;

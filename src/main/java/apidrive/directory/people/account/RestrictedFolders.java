@@ -124,8 +124,7 @@ public final class RestrictedFolders {
         change.requireUnencrypted();
         requireOutsideVersioning(connection, folder.locked().found());
         String name = Accounts.freeName(connection, outer.name() + " " + path.name());
-        Accounts.create(connection,
-                new Accounts.Draft(name, Optional.of(displayName(path)), true, false, Optional.empty()), actor);
+        Accounts.create(connection, Accounts.Draft.group(name, path.name()), actor);
         for (Map.Entry<String, GroupRole> keeper : keepers(connection, outer, members).entrySet()) {
             Members.set(connection, name, keeper.getKey(), Optional.of(keeper.getValue()), actor);
         }
@@ -206,11 +205,5 @@ public final class RestrictedFolders {
     private static FilePath place(Connection connection, FilePath top) throws SQLException {
         return Sql.first(connection, PLACE, row -> FilePath.parse(row.getString(1), row.getString(2)), top.space())
                 .filter(_ -> top.isTop()).orElseThrow(() -> MALFORMED.because("this is not a restricted folder"));
-    }
-
-    private static String displayName(FilePath folder) {
-        String name = folder.name().replaceAll("\\p{Cc}", " ");
-        int end = Math.min(name.length(), Account.MAX_LABEL);
-        return name.substring(0, Character.isHighSurrogate(name.charAt(end - 1)) ? end - 1 : end);
     }
 }

@@ -138,9 +138,9 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         for (Group group : mappings().undecided(groups).stream().sorted(comparing(Group::name)).toList()) {
             if (provider.groups().creates(group) && !Names.isId(group.name()) && !hasLocalNamesake(group)
                     && mappings().haveRoom()) {
-                mappings().add(group, Accounts.create(connection, new Accounts.Draft(
-                        Accounts.freeName(connection, group.name()), Optional.of(Names.displayName(group.name())),
-                        true, false, Optional.empty()), actor).id());
+                Accounts.Draft draft = Accounts.Draft.group(Accounts.freeName(connection, group.name()),
+                        Names.displayName(group.name()));
+                mappings().add(group, Accounts.create(connection, draft, actor).id());
             }
         }
     }

@@ -33,7 +33,6 @@ final class Names {
 
     /** Returns {@code Sales/Europe} for {@code /Sales/Europe}, cut to the length of a display name. */
     static String displayName(String group) {
-        String name = group.replaceFirst("^/(?=\\S)", "").strip();
-        return name.substring(0, Math.min(name.length(), Account.MAX_LABEL));
+        return Account.fitLabel(group.replaceFirst("^/(?=\\S)", ""));
     }
 }

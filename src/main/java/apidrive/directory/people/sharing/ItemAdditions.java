@@ -12,7 +12,6 @@ import java.util.Optional;
 import apidrive.common.name.FileName;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.directory.base.identity.Account;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.GroupRole;
@@ -69,9 +68,7 @@ public record ItemAdditions(Directory directory, Database database, ImportedItem
         database.run(connection -> {
             String group = Accounts.freeName(connection, FileName.withEnd(
                     folder.map(path -> path.space() + " ").orElse("") + name, "", MAX_NAME_BYTES));
-            String label = FileName.withEnd(name.replaceAll("\\p{Cc}", " "), "", Account.MAX_LABEL);
-            Accounts.create(connection, new Accounts.Draft(group, Optional.of(label), true, false, Optional.empty()),
-                    caller.actor());
+            Accounts.create(connection, Accounts.Draft.group(group, name), caller.actor());
             insert(connection, group, Optional.empty(), 0);
         });
     }

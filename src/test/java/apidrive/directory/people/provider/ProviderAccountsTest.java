@@ -94,6 +94,13 @@ class ProviderAccountsTest {
     }
 
     @Test
+    void the_long_name_of_a_group_is_cut_between_two_characters() {
+        admit("1", "ada", "x".repeat(63) + "\uD83D\uDE80");
+
+        assertThat(accounts.all().filter(Account::isGroup).map(Account::displayName)).containsExactly("x".repeat(63));
+    }
+
+    @Test
     void openid_connect_brings_its_own_second_factor_but_a_cloud_does_not() {
         Account ada = admit("1", "ada");
         FactorRequirement.EVERYBODY.save(runner, root);
