@@ -5,10 +5,10 @@ import static apidrive.common.problem.Problem.DIRECTORY_UNAVAILABLE;
 import java.time.Duration;
 
 import apidrive.common.problem.ProblemException;
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 
 /** Whether this node can use the directory. All texts may be shown to strangers. */
-public enum DirectoryState {
+public enum DirectoryState implements Keyword {
     UP("The directory answers.", ""),
     STORAGE_NODE("This server only stores chunks, and knows no files or accounts.", "Use a full node."),
     UNREACHABLE("The database of the directory does not answer, or cannot confirm a commit.",
@@ -56,11 +56,6 @@ public enum DirectoryState {
     /** What the operator should do next; empty for {@link #UP}. */
     public String advice() {
         return advice;
-    }
-
-    /** The name in answers and logs, such as {@code wrong-key}. */
-    public String text() {
-        return LowerCase.of(name()).replace('_', '-');
     }
 
     /** Whether an ordinary start, join or failover can pass through this state. */

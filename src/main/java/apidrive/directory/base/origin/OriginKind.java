@@ -2,12 +2,10 @@ package apidrive.directory.base.origin;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
-import java.util.Arrays;
-
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 
 /** The kinds of grants: things that keep working when the credential that made them has ended. */
-public enum OriginKind {
+public enum OriginKind implements Keyword {
     /** A link or other share, or the policy and ACLs of a bucket. */
     SHARE,
     /** A token, app password, access key, password link or link to the admin page, or an application's access. */
@@ -34,14 +32,9 @@ public enum OriginKind {
     OBJECT_LOCK,
     JOIN_TOKEN;
 
-    /** The name in the API and the database, such as {@code storage-policy}. */
-    public String text() {
-        return LowerCase.of(name()).replace('_', '-');
-    }
-
     /** Returns the kind with this {@link #text}. Throws MALFORMED. */
     public static OriginKind parse(String text) {
-        return Arrays.stream(values()).filter(kind -> kind.text().equals(text)).findFirst()
+        return Keyword.find(values(), text)
                 .orElseThrow(() -> MALFORMED.because("there is no kind of grant '" + text + "'"));
     }
 }

@@ -5,13 +5,12 @@ import static apidrive.common.problem.Problem.FILE_NOT_FOUND;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 import static apidrive.common.problem.Problem.MALFORMED;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 import apidrive.common.problem.ProblemException;
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 import apidrive.directory.base.path.FilePath;
 
 /**
@@ -24,7 +23,7 @@ public record CredentialLimit(Optional<Folder> folder, Access access) {
     public static final CredentialLimit NONE = new CredentialLimit(Optional.empty(), Access.ALL);
 
     /** What a credential may do with files. */
-    public enum Access {
+    public enum Access implements Keyword {
         READ("reading", Right.READ),
         /** Reads, and adds new files and folders; never overwrites, renames or deletes. */
         ADD("reading and adding", Right.READ, Right.ADD),
@@ -38,14 +37,9 @@ public record CredentialLimit(Optional<Folder> folder, Access access) {
             this.rights = new Rights(Set.of(rights));
         }
 
-        /** The name in the API and the database. */
-        public String text() {
-            return LowerCase.of(name());
-        }
-
         /** Reads {@link #text()}. Throws MALFORMED. */
         public static Access parse(String text) {
-            return Arrays.stream(values()).filter(access -> access.text().equals(text)).findFirst()
+            return Keyword.find(values(), text)
                     .orElseThrow(() -> MALFORMED.because("Access must be read, add or all"));
         }
     }

@@ -2,12 +2,10 @@ package apidrive.directory.base.right;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
-import java.util.Arrays;
-
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 
 /** What a member may do in the space of a group. Each role includes those before it. */
-public enum GroupRole {
+public enum GroupRole implements Keyword {
     /** Sees and reads the files and their versions. */
     VIEWER,
     /** Also adds, changes, deletes, restores and shares. A manager can undo all of that. */
@@ -15,18 +13,13 @@ public enum GroupRole {
     /** Also decides about members, settings, storage and encryption, rewinds, and removes history. */
     MANAGER;
 
-    /** The name in the API and the database. */
-    public String text() {
-        return LowerCase.of(name());
-    }
-
     public boolean includes(GroupRole other) {
         return compareTo(other) >= 0;
     }
 
     /** Reads {@link #text()}. Throws MALFORMED. */
     public static GroupRole parse(String text) {
-        return Arrays.stream(values()).filter(role -> role.text().equals(text)).findFirst()
+        return Keyword.find(values(), text)
                 .orElseThrow(() -> MALFORMED.because("the roles are viewer, editor and manager"));
     }
 }

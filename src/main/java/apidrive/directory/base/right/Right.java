@@ -2,12 +2,10 @@ package apidrive.directory.base.right;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
-import java.util.Arrays;
-
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 
 /** Something that a subject may do with a file or folder. */
-public enum Right {
+public enum Right implements Keyword {
     /** See names, sizes, hashes and times. */
     SEE,
     /** Read the bytes. */
@@ -18,14 +16,9 @@ public enum Right {
     CHANGE,
     DELETE;
 
-    /** The name in the API and in errors. */
-    public String text() {
-        return LowerCase.of(name());
-    }
-
     /** Reads {@link #text()}. Throws MALFORMED. */
     public static Right parse(String text) {
-        return Arrays.stream(values()).filter(right -> right.text().equals(text)).findFirst()
+        return Keyword.find(values(), text)
                 .orElseThrow(() -> MALFORMED.because("the rights are see, read, add, change and delete"));
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 import apidrive.directory.base.right.BucketAction;
 import apidrive.directory.base.right.Subjects;
 
@@ -18,7 +18,7 @@ import apidrive.directory.base.right.Subjects;
  * A canned ACL of S3. On a bucket, reading means listing its keys, and writing means putting and deleting objects. On
  * an object, reading means getting it, and writing means nothing.
  */
-public enum CannedAcl {
+public enum CannedAcl implements Keyword {
     PRIVATE,
     PUBLIC_READ,
     PUBLIC_READ_WRITE,
@@ -28,14 +28,9 @@ public enum CannedAcl {
     BUCKET_OWNER_READ,
     BUCKET_OWNER_FULL_CONTROL;
 
-    /** The name in S3, such as {@code public-read}. */
-    public String text() {
-        return LowerCase.of(name()).replace('_', '-');
-    }
-
     /** Reads {@link #text()}. Throws MALFORMED. */
     public static CannedAcl parse(String text) {
-        return Arrays.stream(values()).filter(acl -> acl.text().equals(text)).findFirst()
+        return Keyword.find(values(), text)
                 .orElseThrow(() -> MALFORMED.because("the canned ACLs are "
                         + String.join(", ", Arrays.stream(values()).map(CannedAcl::text).toList())));
     }

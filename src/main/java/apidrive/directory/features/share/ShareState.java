@@ -1,10 +1,10 @@
 package apidrive.directory.features.share;
 
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 import apidrive.common.text.UpperCase;
 
 /** Whether a share works, or else why not. If several reasons hold, the first of them counts. */
-public enum ShareState {
+public enum ShareState implements Keyword {
     /** Its end has passed. */
     ENDED,
     /** The link has reached its download limit. */
@@ -18,11 +18,6 @@ public enum ShareState {
     /** The recipient's account is disabled. */
     DISABLED,
     ACTIVE;
-
-    /** The name in the API and in {@link Share#SELECT}, such as {@code used-up}. */
-    public String text() {
-        return LowerCase.of(name()).replace('_', '-');
-    }
 
     static ShareState parse(String text) {
         return valueOf(UpperCase.of(text).replace('-', '_'));

@@ -3,12 +3,11 @@ package apidrive.directory.features.webhook;
 import static apidrive.common.problem.Problem.MALFORMED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
 import apidrive.common.name.FileName;
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 
@@ -25,17 +24,12 @@ public record EventFilter(String id, List<Kind> kinds, String prefix, String suf
     private static final int MAX_TEXT_BYTES = 1_024;  // the longest key of S3
 
     /** A move removes one path and creates another. */
-    public enum Kind {
+    public enum Kind implements Keyword {
         CREATED, REMOVED;
-
-        /** The name in the native API and the database. */
-        public String text() {
-            return LowerCase.of(name());
-        }
 
         /** Reads {@link #text()}. Throws MALFORMED. */
         public static Kind parse(String text) {
-            return Arrays.stream(values()).filter(kind -> kind.text().equals(text)).findFirst()
+            return Keyword.find(values(), text)
                     .orElseThrow(() -> MALFORMED.because("the kinds of events are created and removed"));
         }
     }

@@ -8,10 +8,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 
 /** The types by which a search filters. The extension decides first, because many clients send no media type. */
-public enum FileType {
+public enum FileType implements Keyword {
     FOLDER("", ""),
     DOCUMENT("doc docx docm dot dotx odt ott fodt rtf pages epub", "msword wordprocessingml opendocument.text"),
     SPREADSHEET("xls xlsx xlsm xlsb xltx ods ots fods csv tsv numbers", "ms-excel spreadsheet text/csv"),
@@ -36,11 +36,6 @@ public enum FileType {
     public static FileType parse(String text) {
         return first(type -> type.text().equals(text)).orElseThrow(() -> MALFORMED.because("type must be one of "
                 + Stream.of(values()).map(FileType::text).collect(Collectors.joining(", "))));
-    }
-
-    /** The name in the API and the database. */
-    public String text() {
-        return LowerCase.of(name());
     }
 
     /** Returns the type of a file, whose name and media type are in lower case; empty if it has none of these. */

@@ -10,6 +10,7 @@ import java.util.UUID;
 
 import apidrive.common.name.FileName;
 import apidrive.common.sql.Sql;
+import apidrive.common.text.Keyword;
 import apidrive.common.text.LowerCase;
 import apidrive.common.text.UpperCase;
 import apidrive.directory.base.right.Caller;
@@ -60,19 +61,14 @@ public record Actor(UUID id, Kind kind, Optional<String> name, Optional<UUID> ow
              WHERE %s ORDER BY at DESC, number DESC LIMIT 1""".formatted(HAS_ROW);
 
     /** What an actor is. */
-    public enum Kind {
+    public enum Kind implements Keyword {
         PERSON, DEVICE,
         /** A token, an access key, an app password that is no device's, or an app's access. */
         KEY,
         /** A session, also that of the command line. */
         BROWSER, LINK,
         /** Only the log still knows it: a rewind, or a credential, session, link or account that is gone. */
-        ENDED;
-
-        /** The name in the API. */
-        public String text() {
-            return LowerCase.of(name());
-        }
+        ENDED
     }
 
     /** Finds an actor by its id, or a person by the short name. Throws NOT_FOUND. */

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import apidrive.common.name.FileName;
 import apidrive.common.sql.PageBuilder;
 import apidrive.common.sql.PageLimit;
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 import apidrive.directory.base.path.FilePath;
 
 /**
@@ -52,7 +52,7 @@ public record Preview(Optional<FilePath> earlierPath, Map<Effect, Long> counts, 
              ORDER BY rank""".formatted(Comparison.OBSTACLES);
 
     /** What happens to a file or folder. One may have several effects. */
-    public enum Effect {
+    public enum Effect implements Keyword {
         /** It comes back from the trash. */
         RESTORE,
         /** It gets its earlier name or folder back, with everything in it. */
@@ -70,14 +70,9 @@ public record Preview(Optional<FilePath> earlierPath, Map<Effect, Long> counts, 
         /** In an undo: another actor has changed it since, or has taken its name, and that change stays. */
         KEPT;
 
-        /** The name in the API. */
-        public String text() {
-            return LowerCase.of(name());
-        }
-
         /** Reads {@link #text()}. Throws MALFORMED. */
         public static Effect of(String text) {
-            return Stream.of(values()).filter(effect -> effect.text().equals(text)).findAny()
+            return Keyword.find(values(), text)
                     .orElseThrow(() -> MALFORMED.because("the effects are " + Stream.of(values()).map(Effect::text)
                             .collect(Collectors.joining(", "))));
         }

@@ -4,19 +4,18 @@ import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 import apidrive.directory.base.identity.Audit;
 
 /**
  * Which accounts must have a second factor. Until they have one, their sessions can only set it up. The statement that
  * looks up a session checks this, so a change applies at once on all nodes.
  */
-public enum FactorRequirement {
+public enum FactorRequirement implements Keyword {
     NOBODY, ADMINISTRATORS, EVERYBODY;
 
     /** The condition that the row {@code account} must have a second factor, and has none. */
@@ -31,7 +30,7 @@ public enum FactorRequirement {
 
     /** Reads {@link #text}. Throws MALFORMED. */
     public static FactorRequirement parse(String text) {
-        return Arrays.stream(values()).filter(one -> one.text().equals(text)).findFirst().orElseThrow(() ->
+        return Keyword.find(values(), text).orElseThrow(() ->
                 MALFORMED.because("a second factor is required for nobody, administrators or everybody"));
     }
 
@@ -51,10 +50,5 @@ public enum FactorRequirement {
                 Audit.recordSuccess(connection, actor, "require-second-factor", text());
             }
         });
-    }
-
-    /** The name in the API and the database. */
-    public String text() {
-        return LowerCase.of(name());
     }
 }

@@ -1,11 +1,10 @@
 package apidrive.directory.people.credential;
 
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
 
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 import apidrive.directory.base.identity.Account;
 import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.right.CredentialLimit;
@@ -27,7 +26,7 @@ public record Credential(UUID id, Kind kind, String name, boolean isDevice, Iden
     public static final UUID OF_SETTINGS = UUID.fromString("00000000-0000-8000-8000-000000000053");
 
     /** The kinds of random secrets. */
-    public enum Kind {
+    public enum Kind implements Keyword {
         /** Unless it is limited, has all rights of its account, including any administrator rights. */
         TOKEN,
         /** For programs that ask for a name and a password. Never allows administration. */
@@ -46,13 +45,8 @@ public record Credential(UUID id, Kind kind, String name, boolean isDevice, Iden
             return this == TOKEN || this == APP_PASSWORD || this == ACCESS_KEY;
         }
 
-        /** The name in the API and the database, such as {@code app-password}. */
-        public String text() {
-            return LowerCase.of(name()).replace('_', '-');
-        }
-
         public static Optional<Kind> parse(String text) {
-            return Arrays.stream(values()).filter(kind -> kind.text().equals(text)).findFirst();
+            return Keyword.find(values(), text);
         }
     }
 

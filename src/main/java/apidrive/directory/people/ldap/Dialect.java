@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 
+import apidrive.common.text.Keyword;
 import apidrive.common.text.LowerCase;
 import apidrive.common.wire.ChunkId;
 
 /** How a kind of server stores people and groups. */
-enum Dialect {
+enum Dialect implements Keyword {
     /** The schemas of RFC 2798, 4519 and 2307, with the id of RFC 4530. */
     OPENLDAP("LDAP", "entryUUID", "uid", List.of("mail"), "cn", "(objectClass=inetOrgPerson)",
             "(|(objectClass=groupOfNames)(objectClass=groupOfUniqueNames)(objectClass=posixGroup))"),
@@ -45,14 +45,9 @@ enum Dialect {
         this.groupFilter = groupFilter;
     }
 
-    /** The name in the API, such as {@code active-directory}. */
-    String text() {
-        return LowerCase.of(name()).replace('_', '-');
-    }
-
     /** Throws MALFORMED. */
     static Dialect parse(String text) {
-        return Stream.of(values()).filter(dialect -> dialect.text().equals(text)).findFirst()
+        return Keyword.find(values(), text)
                 .orElseThrow(() -> MALFORMED.because("Dialect must be openldap or active-directory"));
     }
 

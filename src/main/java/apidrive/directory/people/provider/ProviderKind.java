@@ -3,12 +3,11 @@ package apidrive.directory.people.provider;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 
 import java.util.List;
-import java.util.stream.Stream;
 
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 
 /** The protocol of an identity provider. A drive has at most one provider of each kind. */
-public enum ProviderKind {
+public enum ProviderKind implements Keyword {
     OIDC("ClientId"),
     LDAP("Url", "CaCertificate");
 
@@ -21,12 +20,6 @@ public enum ProviderKind {
 
     /** Reads {@link #text}. Throws NOT_FOUND. */
     public static ProviderKind parse(String text) {
-        return Stream.of(values()).filter(kind -> kind.text().equals(text)).findFirst()
-                .orElseThrow(() -> NOT_FOUND.because("a provider is oidc or ldap"));
-    }
-
-    /** The name in the API and the database. */
-    public String text() {
-        return LowerCase.of(name());
+        return Keyword.find(values(), text).orElseThrow(() -> NOT_FOUND.because("a provider is oidc or ldap"));
     }
 }

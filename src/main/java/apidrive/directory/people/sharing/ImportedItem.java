@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
-import apidrive.common.text.LowerCase;
+import apidrive.common.text.Keyword;
 
 /**
  * The record of something that an import has added. It outlasts that thing, so a later run does not bring back what a
@@ -62,7 +62,7 @@ public record ImportedItem(Id id, String version, String owner, Optional<String>
     private static final String DELETE = "DELETE FROM directory.imported_item WHERE instance = ? AND key = ?";
 
     /** What an item is. A team is the group of a team folder or of a restricted folder in one. */
-    public enum Kind {
+    public enum Kind implements Keyword {
         TEAM,
         MOUNT,
         MEMBER,
@@ -70,11 +70,6 @@ public record ImportedItem(Id id, String version, String owner, Optional<String>
         FAVOURITE,
         TAG,
         QUOTA;
-
-        /** The first word of the key of an item. */
-        public String text() {
-            return LowerCase.of(name());
-        }
 
         /** Reads the first word of a key. Throws MALFORMED. */
         public static Kind of(String key) {
