@@ -43,6 +43,19 @@ public record Fields(Document document) {
         }
     }
 
+    /** Reads a parameter or header as a whole number from 0, with at most 18 digits. Throws MALFORMED. */
+    public static long count(String name, String text) {
+        return count(name, text, Long.MAX_VALUE);
+    }
+
+    /** Reads a parameter or header as a whole number from 0 to {@code max}. Throws MALFORMED. */
+    public static long count(String name, String text, long max) {
+        if (!text.matches("\\d{1,18}") || Long.parseLong(text) > max) {
+            throw MALFORMED.because(name + " is not a whole number up to " + max);
+        }
+        return Long.parseLong(text);
+    }
+
     /** Returns these fields. Throws MALFORMED if there are others, such as a misspelled {@code Password}. */
     public Fields only(String... names) {
         for (String member : document.members().keySet()) {

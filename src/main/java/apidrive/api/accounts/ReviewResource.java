@@ -1,7 +1,5 @@
 package apidrive.api.accounts;
 
-import static apidrive.common.problem.Problem.MALFORMED;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +47,7 @@ public final class ReviewResource {
                 parameter(url, "since").map(text -> Fields.time("since", text)).orElse(Instant.EPOCH),
                 url.getQueryParameters().getOrDefault("kind", List.of()).stream().map(OriginKind::parse).toList());
         List<ReviewItem> page = reviews.page(query,
-                parameter(url, "after").map(ReviewResource::number).orElse(Long.MAX_VALUE), caller);
+                parameter(url, "after").map(text -> Fields.count("after", text)).orElse(Long.MAX_VALUE), caller);
         Map<UUID, Share> byId = shares.byId(page.stream().map(ReviewItem::target).toList());
         return new Document()
                 .with("Entries", page.stream().map(item -> describe(item, byId.get(item.target()))).toList())
@@ -62,20 +60,13 @@ public final class ReviewResource {
     public Document remove(Document body, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request);
         List<String> ids = new Fields(body).only("Ids").texts("Ids").orElse(List.of());
-        Map<Long, String> refusals = reviews.remove(ids.stream().map(ReviewResource::number).toList(), caller);
+        Map<Long, String> refusals = reviews.remove(ids.stream().map(id -> Fields.count("Ids", id)).toList(), caller);
         return new Document().with("Failed", refusals.entrySet().stream().map(refusal ->
                 new Document().with("Id", refusal.getKey().toString()).with("Detail", refusal.getValue())).toList());
     }
 
     private static Optional<String> parameter(UriInfo url, String name) {
         return Optional.ofNullable(url.getQueryParameters().getFirst(name));
-    }
-
-    private static long number(String id) {
-        if (!id.matches("[0-9]{1,18}")) {
-            throw MALFORMED.because("the id of an item is a number");
-        }
-        return Long.parseLong(id);
     }
 
     /** {@code share} is null for other kinds. */

@@ -18,6 +18,7 @@ import apidrive.directory.files.log.ChangeFeed.Batch;
 import apidrive.directory.files.log.ChangeFeed.Cursor;
 import apidrive.directory.files.log.LoggedChange;
 import apidrive.http.Answer;
+import apidrive.http.Fields;
 import apidrive.http.FileUrl;
 import apidrive.http.RequestScope;
 import apidrive.http.Shutdown;
@@ -51,7 +52,7 @@ public final class ChangesHandler implements Handler {
     public Answer answer(HttpServletRequest http) {
         FileRequest request = new FileRequest(http, FileUrl.path(http, PATH));
         Duration wait = Duration.ofSeconds(
-                request.has("wait") ? FileRequest.number("wait", request.text("wait"), MAX_WAIT_SECONDS) : 0);
+                request.has("wait") ? Fields.count("wait", request.text("wait"), MAX_WAIT_SECONDS) : 0);
         Optional<Cursor> cursor =
                 request.has("cursor") ? Optional.of(Cursor.parse(request.text("cursor"))) : Optional.empty();
         Batch first = read(request, cursor);

@@ -6,6 +6,7 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.protocols.sync.Favourites;
+import apidrive.http.Fields;
 import apidrive.http.auth.Authenticator;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
@@ -33,7 +34,7 @@ public final class FavouritesResource {
     @GET
     public Document list(@QueryParam("after") @DefaultValue("0") String after, @Context HttpServletRequest request) {
         Caller caller = requireAccount(request);
-        long afterId = FileRequest.number("after", after, Long.MAX_VALUE);
+        long afterId = Fields.count("after", after);
         return FileDocuments.page(favourites.page(caller, afterId),
                 one -> FileDocuments.entry(one.entry(), one.path()), one -> one.entry().id());
     }
@@ -59,7 +60,7 @@ public final class FavouritesResource {
     }
 
     private void set(Caller caller, String id, boolean isFavourite) {
-        favourites.set(FileRequest.number("id", id, Long.MAX_VALUE), caller, isFavourite);
+        favourites.set(Fields.count("id", id), caller, isFavourite);
     }
 
     private Caller requireAccount(HttpServletRequest request) {

@@ -136,14 +136,6 @@ final class FileRequest {
     }
 
     private long number(String parameter, long max) {
-        return number(parameter, text(parameter), max);
-    }
-
-    /** Reads the value of a parameter. Throws MALFORMED. */
-    static long number(String parameter, String value, long max) {
-        if (!value.matches("\\d{1,18}") || Long.parseLong(value) > max) {
-            throw MALFORMED.because(parameter + " is not a whole number up to " + max);
-        }
-        return Long.parseLong(value);
+        return Fields.count(parameter, text(parameter), max);
     }
 }

@@ -54,7 +54,7 @@ public final class MountsResource {
     public Document list(@QueryParam("after") @DefaultValue("0") String after, @Context HttpServletRequest request)
             throws IOException {
         Caller caller = requireAccount(request);
-        long afterId = FileRequest.number("after", after, Long.MAX_VALUE);
+        long afterId = Fields.count("after", after);
         List<Mount> rest = Mounts.of(database, caller).all().stream().filter(mount -> mount.id() > afterId).toList();
         long lastId = rest.size() > PAGE ? rest.get(PAGE - 1).id() : Long.MAX_VALUE;
         List<Mount> page = rest.stream().filter(mount -> mount.id() <= lastId).toList();
@@ -72,13 +72,13 @@ public final class MountsResource {
     public void place(@PathParam("id") String id, Document body, @Context HttpServletRequest request) {
         MountChanges changes = new MountChanges(database, requireAccount(request));
         Fields fields = new Fields(body).only("Folder", "Name");
-        changes.place(number(id), fields.text("Folder").map(FileUrl::parseDecoded), fields.text("Name"));
+        changes.place(Fields.count("id", id), fields.text("Folder").map(FileUrl::parseDecoded), fields.text("Name"));
     }
 
     @DELETE
     @Path("{id}")
     public void decline(@PathParam("id") String id, @Context HttpServletRequest request) {
-        new MountChanges(database, requireAccount(request)).decline(number(id));
+        new MountChanges(database, requireAccount(request)).decline(Fields.count("id", id));
     }
 
     private static Document describe(Mount mount, Optional<Resource> found) {
@@ -100,10 +100,6 @@ public final class MountsResource {
 
     private static String text(FilePath path) {
         return path.space() + "/" + path;
-    }
-
-    private static long number(String id) {
-        return FileRequest.number("id", id, Long.MAX_VALUE);
     }
 
     private Caller requireAccount(HttpServletRequest request) {

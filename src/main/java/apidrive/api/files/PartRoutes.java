@@ -22,6 +22,7 @@ import apidrive.drive.upload.Destination;
 import apidrive.drive.upload.PartJoiner;
 import apidrive.drive.upload.Upload;
 import apidrive.http.Answer;
+import apidrive.http.Fields;
 import apidrive.http.LazyBody;
 import apidrive.http.UploadRequest;
 
@@ -50,7 +51,7 @@ public record PartRoutes(SyncUploads uploads) {
         }
         Upload bytes = new Upload(untilBroken(new LazyBody(request.http())), -1, Label.NONE, Map.of(),
                 FileRoutes.upload(request).condition(), FileStat.NONE);
-        long offset = FileRequest.number(OFFSET, String.valueOf(request.http().getHeader(OFFSET)), Long.MAX_VALUE);
+        long offset = Fields.count(OFFSET, String.valueOf(request.http().getHeader(OFFSET)));
         uploads.start(name(request), List.of(request.path()), 0, drive.caller());
         Multipart upload = uploads.get(name(request), drive.caller());
         Destination end = new Destination(request.path().space(), uploads.roomAt(upload, offset, drive.caller()),

@@ -17,6 +17,7 @@ import apidrive.directory.files.rewind.Rewind;
 import apidrive.directory.files.rewind.Undo;
 import apidrive.drive.PastFiles;
 import apidrive.http.Answer;
+import apidrive.http.Fields;
 
 /** Serves the requests with the parameters {@code chart} and {@code rewind}. */
 final class RewindRoutes {
@@ -68,7 +69,7 @@ final class RewindRoutes {
         }
         boolean isAll = request.text("also").equals("all");
         Set<Long> chosen = Stream.of(request.text("also").split(",")).filter(id -> !isAll && !id.isEmpty())
-                .map(id -> FileRequest.number("also", id, Long.MAX_VALUE)).collect(Collectors.toSet());
+                .map(id -> Fields.count("also", id)).collect(Collectors.toSet());
         return Optional.of(new Undo(request.text("by"), chosen, isAll));
     }
 

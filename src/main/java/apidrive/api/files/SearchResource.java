@@ -49,7 +49,7 @@ public final class SearchResource {
         }
 
         Optional<Long> number(String name, long max) {
-            return text(name).map(value -> FileRequest.number(name, value, max));
+            return text(name).map(value -> Fields.count(name, value, max));
         }
     }
 

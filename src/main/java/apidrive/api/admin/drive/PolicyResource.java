@@ -1,9 +1,7 @@
 package apidrive.api.admin.drive;
 
 import static apidrive.common.problem.Problem.MALFORMED;
-import static apidrive.common.problem.Problem.TOO_LARGE;
 
-import java.io.IOException;
 import java.io.InputStream;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -16,6 +14,7 @@ import apidrive.common.wire.Format;
 import apidrive.directory.base.identity.Account;
 import apidrive.directory.features.policy.DirectoryPolicy;
 import apidrive.directory.features.policy.DrivePolicy;
+import apidrive.http.Bodies;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -72,12 +71,8 @@ public final class PolicyResource {
     @PUT
     @Path("brand")
     @Consumes(Format.JSON_TYPE)
-    public Document replaceBrand(InputStream body, @Context HttpServletRequest request) throws IOException {
-        byte[] json = body.readNBytes(MAX_BODY_BYTES + 1);
-        if (json.length > MAX_BODY_BYTES) {
-            throw TOO_LARGE.because("the body has more than " + MAX_BODY_BYTES + " bytes");
-        }
-        Fields fields = new Fields(Format.readSmallJson(json))
+    public Document replaceBrand(InputStream body, @Context HttpServletRequest request) {
+        Fields fields = new Fields(Format.readSmallJson(Bodies.read(body, -1, MAX_BODY_BYTES)))
                 .only("Name", "Colour", "LegalNotice", "PrivacyPolicy", "Logo", "Icon");
         Brand brand = new Brand(fields.text("Name").map(Account::label), fields.text("Colour").map(Colour::parse),
                 url(fields, "LegalNotice"), url(fields, "PrivacyPolicy"), png(fields, "Logo"), png(fields, "Icon"));

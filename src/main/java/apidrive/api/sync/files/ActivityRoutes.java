@@ -18,6 +18,7 @@ import apidrive.directory.files.log.LoggedChange;
 import apidrive.directory.protocols.sync.TreeActivity;
 import apidrive.directory.protocols.sync.TreeEntry;
 import apidrive.http.Answer;
+import apidrive.http.Fields;
 import apidrive.http.FileUrl;
 import apidrive.http.RequestScope;
 import jakarta.ws.rs.DELETE;
@@ -48,8 +49,8 @@ public record ActivityRoutes(Database database) implements SyncRoutes {
         if (!query.getOrDefault("sort", "desc").equals("desc")) {
             throw MALFORMED.because("this server lists the newest activity first");
         }
-        long since = SearchBody.count(query.getOrDefault("since", "0"));
-        long limit = SearchBody.count(query.getOrDefault("limit", "" + USUAL_LIMIT));
+        long since = Fields.count("since", query.getOrDefault("since", "0"));
+        long limit = Fields.count("limit", query.getOrDefault("limit", "" + USUAL_LIMIT));
         TreeEntry entry = query.containsKey("object_id") ? request.entryWithId(query.get("object_id"))
                 : request.tree().get("");
         if (entry.isFolder()) {

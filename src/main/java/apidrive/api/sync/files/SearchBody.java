@@ -23,6 +23,7 @@ import apidrive.directory.features.search.Condition;
 import apidrive.directory.features.search.Condition.Comparison;
 import apidrive.directory.features.search.Condition.Field;
 import apidrive.directory.features.search.TreeQuery;
+import apidrive.http.Fields;
 import apidrive.http.FileUrl;
 import org.w3c.dom.Element;
 
@@ -96,19 +97,11 @@ final class SearchBody {
         return limitPart("d:nresults").orElse(Long.MAX_VALUE);
     }
 
-    /** Reads a number from 0 that a client has sent. */
-    static long count(String text) {
-        if (!text.matches("\\d{1,18}")) {
-            throw MALFORMED.because("a limit or an offset must be a number from 0");
-        }
-        return Long.parseLong(text);
-    }
-
     private Optional<Long> limitPart(String name) {
         Optional<Element> limit = Xml.child(search, "limit");
         limit.ifPresent(parts -> requireOnly(parts, "d:nresults", OFFSET));
         return limit.map(Xml::children).orElse(List.of()).stream().filter(part -> PropertyNames.of(part).equals(name))
-                .map(part -> count(text(part))).findFirst();
+                .map(part -> Fields.count(name, text(part))).findFirst();
     }
 
     private Condition condition(Element operator) {

@@ -17,6 +17,7 @@ import apidrive.directory.features.search.TreeQuery;
 import apidrive.directory.protocols.sync.PersonalTree;
 import apidrive.directory.protocols.sync.TreeEntry;
 import apidrive.http.Answer;
+import apidrive.http.Fields;
 import apidrive.http.FileUrl;
 import apidrive.http.RequestScope;
 import apidrive.http.route.Route;
@@ -43,8 +44,8 @@ public record SearchField(Database database, Search search) implements SyncRoute
         call.requireMethod("GET");
         PersonalTree tree = TreeRequest.of(call, database).tree();
         Map<String, String> query = FileUrl.query(call.http());
-        long cursor = SearchBody.count(query.getOrDefault("cursor", "0"));
-        long limit = Math.min(MAX_LIMIT, SearchBody.count(query.getOrDefault("limit", "" + MAX_LIMIT)));
+        long cursor = Fields.count("cursor", query.getOrDefault("cursor", "0"));
+        long limit = Math.min(MAX_LIMIT, Fields.count("limit", query.getOrDefault("limit", "" + MAX_LIMIT)));
         RequestScope.admission(call.http()).moveTo(RequestClass.HEAVY);
         List<Long> ids = search.find(new TreeQuery(tree.tops(""),
                 Condition.nameMatches(query.getOrDefault("term", "")),

@@ -10,6 +10,7 @@ import apidrive.directory.features.search.Search;
 import apidrive.directory.features.search.TreeQuery;
 import apidrive.directory.protocols.sync.PersonalTree;
 import apidrive.http.Answer;
+import apidrive.http.Fields;
 import apidrive.http.RequestScope;
 
 /** SEARCH (RFC 5323), with which the phones fill their gallery, and find recent files, names and ids. Thread-safe. */
@@ -22,8 +23,8 @@ public record SearchMethod(Search search, Listings listings) {
         SearchBody body = new SearchBody(request);
         Multistatus wanted = body.wanted();
         boolean isPage = "true".equals(request.http().getHeader(PAGINATE));
-        long skipped = isPage ? header(request, "-Offset").orElse(0L) : 0;
-        long count = isPage ? header(request, "-Count").orElse(Long.MAX_VALUE) : Long.MAX_VALUE;
+        long skipped = isPage ? header(request, PAGINATE + "-Offset").orElse(0L) : 0;
+        long count = isPage ? header(request, PAGINATE + "-Count").orElse(Long.MAX_VALUE) : Long.MAX_VALUE;
         TreeQuery query = new TreeQuery(tree.tops(body.scope()), body.condition(), body.order(),
                 body.offset() + skipped, Math.max(0, Math.min(count, body.limit() - skipped)));
         List<Long> ids = RequestScope.admission(request.http()).runAs(RequestClass.HEAVY, () -> search.find(query));
@@ -31,7 +32,7 @@ public record SearchMethod(Search search, Listings listings) {
         return isPage ? answer.with(PAGINATE, "true") : answer;
     }
 
-    private static Optional<Long> header(TreeRequest request, String suffix) {
-        return Optional.ofNullable(request.http().getHeader(PAGINATE + suffix)).map(SearchBody::count);
+    private static Optional<Long> header(TreeRequest request, String name) {
+        return Optional.ofNullable(request.http().getHeader(name)).map(text -> Fields.count(name, text));
     }
 }
