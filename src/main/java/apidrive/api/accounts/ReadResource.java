@@ -64,6 +64,6 @@ public final class ReadResource {
     }
 
     private Document page(ReadSearch.Filter filter, String after) {
-        return FileDocuments.reads(reads.find(filter, Optional.ofNullable(after), PAGE));
+        return FileDocuments.slice(reads.find(filter, Optional.ofNullable(after), PAGE), FileDocuments::read);
     }
 }

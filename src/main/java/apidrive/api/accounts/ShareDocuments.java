@@ -1,9 +1,7 @@
 package apidrive.api.accounts;
 
 import java.util.Optional;
-import java.util.function.Function;
 
-import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
 import apidrive.directory.features.share.Share;
 
@@ -13,12 +11,6 @@ public final class ShareDocuments {
     public static final String FIRST = "00000000-0000-0000-0000-000000000000";
 
     private ShareDocuments() {
-    }
-
-    /** Describes a page of shares, each with {@code describe}, and the cursor of the next page. */
-    public static Document page(Page<Share> page, Function<Share, Document> describe) {
-        return new Document().with("Entries", page.items().stream().map(describe).toList())
-                .with("Next", page.continuesAfter().map(last -> last.id().toString()).orElse(null));
     }
 
     /** Describes a share. {@code url} is empty unless the share is a link that the caller may see. */

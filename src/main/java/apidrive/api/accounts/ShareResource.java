@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
+import apidrive.api.files.FileDocuments;
 import apidrive.common.sql.Page;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -162,8 +163,8 @@ public final class ShareResource {
             @QueryParam("after") @DefaultValue(ShareDocuments.FIRST) String after,
             @Context HttpServletRequest request) {
         Audit.Actor actor = authenticator.requireAccountOrAdministrator(request).actor();
-        return ShareDocuments.page(owners.ownedBy(owner, Optional.ofNullable(space), Fields.id(after), actor),
-                link -> ShareDocuments.share(link, Optional.empty()).with("IsLowRisk", link.isLowRisk()));
+        return FileDocuments.page(owners.ownedBy(owner, Optional.ofNullable(space), Fields.id(after), actor),
+                link -> ShareDocuments.share(link, Optional.empty()).with("IsLowRisk", link.isLowRisk()), Share::id);
     }
 
     /** Gives links to the caller. An administrator can name another person or group in {@code To}. */
@@ -240,7 +241,7 @@ public final class ShareResource {
 
     private Document page(Page<Share> page, Caller caller) {
         ShareAccess access = shares.accessOf(caller);
-        return ShareDocuments.page(page, share -> describe(share, shares.secret(share, caller), access));
+        return FileDocuments.page(page, share -> describe(share, shares.secret(share, caller), access), Share::id);
     }
 
     private Document describe(Share share, Optional<String> secret, ShareAccess access) {

@@ -1,6 +1,6 @@
 package apidrive.api.files;
 
-import static apidrive.common.problem.Problem.FORBIDDEN;
+import java.util.List;
 
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -33,7 +33,7 @@ public final class FavouritesResource {
 
     @GET
     public Document list(@QueryParam("after") @DefaultValue("0") String after, @Context HttpServletRequest request) {
-        Caller caller = requireAccount(request);
+        Caller caller = authenticator.requireAccount(request);
         long afterId = Fields.count("after", after);
         return FileDocuments.page(favourites.page(caller, afterId),
                 one -> FileDocuments.entry(one.entry(), one.path()), one -> one.entry().id());
@@ -43,31 +43,23 @@ public final class FavouritesResource {
     @GET
     @Path("ids")
     public Document ids(@Context HttpServletRequest request) {
-        return new Document().with("Ids",
-                favourites.ids(requireAccount(request)).stream().map(Object::toString).toList());
+        List<Long> ids = favourites.ids(authenticator.requireAccount(request));
+        return new Document().with("Ids", ids.stream().map(Object::toString).toList());
     }
 
     @PUT
     @Path("{id}")
     public void add(@PathParam("id") String id, @Context HttpServletRequest request) {
-        set(requireAccount(request), id, true);
+        set(authenticator.requireAccount(request), id, true);
     }
 
     @DELETE
     @Path("{id}")
     public void remove(@PathParam("id") String id, @Context HttpServletRequest request) {
-        set(requireAccount(request), id, false);
+        set(authenticator.requireAccount(request), id, false);
     }
 
     private void set(Caller caller, String id, boolean isFavourite) {
         favourites.set(Fields.count("id", id), caller, isFavourite);
-    }
-
-    private Caller requireAccount(HttpServletRequest request) {
-        Caller caller = authenticator.requireCaller(request);
-        if (caller.account().isEmpty()) {
-            throw FORBIDDEN.because("only an account has favourites");
-        }
-        return caller;
     }
 }

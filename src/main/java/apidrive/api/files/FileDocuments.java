@@ -34,6 +34,12 @@ public final class FileDocuments {
                 .with("Next", page.continuesAfter().map(cursor).map(Object::toString).orElse(null));
     }
 
+    /** What one step of a search in a log has found, in the form of a {@link #page}. */
+    public static <T> Document slice(Slice<T> slice, Function<T, Document> describe) {
+        return new Document().with("Entries", slice.items().stream().map(describe).toList())
+                .with("Next", slice.next().orElse(null));
+    }
+
     /** A file or folder in a listing. */
     public static Document entry(Entry entry) {
         return entry.version().map(version -> file(entry.name(), version)).orElseGet(() -> folder(entry))
@@ -97,13 +103,8 @@ public final class FileDocuments {
                 .with("Undoable", actors.undoable(change).stream().map(ActorResource::describe).toList());
     }
 
-    /** A page of the log of reads. */
-    public static Document reads(Slice<ReadSearch.Read> page) {
-        return new Document().with("Entries", page.items().stream().map(FileDocuments::read).toList())
-                .with("Next", page.next().orElse(null));
-    }
-
-    private static Document read(ReadSearch.Read read) {
+    /** A row of the log of reads. */
+    public static Document read(ReadSearch.Read read) {
         return new Document().with("At", read.at()).with("Space", read.space().orElse(null)).with("Path", read.path())
                 .with("FileId", Long.toString(read.file())).with("Actor", read.actor())
                 .with("CredentialId", read.credential().map(UUID::toString).orElse(null))
@@ -132,7 +133,7 @@ public final class FileDocuments {
     }
 
     /** The strong entity tag, in its quotes: the SHA-256 of the bytes, or their composite hash. */
-    static String tag(FileVersion version) {
+    public static String tag(FileVersion version) {
         return '"' + version.object().tag() + '"';
     }
 

@@ -160,9 +160,7 @@ public final class FilesHandler extends FileRoutes {
         long before = request.has("after") ? request.number("after") : Long.MAX_VALUE;
         Slice<LoggedChange> found = drive.activity(request.path(), before, request.limit());
         LogActors actors = drive.past().actorsOf(request.path().space(), found.items());
-        return new Document()
-                .with("Entries", found.items().stream().map(row -> FileDocuments.activity(row, actors)).toList())
-                .with("Next", found.next().orElse(null));
+        return FileDocuments.slice(found, row -> FileDocuments.activity(row, actors));
     }
 
     private Document versions(FileRequest request, Drive drive) {

@@ -1,7 +1,5 @@
 package apidrive.api.files;
 
-import static apidrive.common.problem.Problem.FORBIDDEN;
-
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -103,10 +101,6 @@ public final class MountsResource {
     }
 
     private Caller requireAccount(HttpServletRequest request) {
-        Caller caller = authenticator.requireCaller(request);
-        if (caller.account().isEmpty()) {
-            throw FORBIDDEN.because("only an account has groups and shares");
-        }
-        return caller.withoutAdministration();
+        return authenticator.requireAccount(request).withoutAdministration();
     }
 }

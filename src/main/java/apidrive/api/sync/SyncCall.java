@@ -3,11 +3,9 @@ package apidrive.api.sync;
 import static apidrive.common.problem.Problem.METHOD_NOT_ALLOWED;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.common.text.LowerCase;
-import apidrive.directory.base.identity.Identity;
 import apidrive.directory.base.right.Caller;
 import apidrive.http.RequestPath;
 import apidrive.http.auth.Authenticator;
@@ -44,9 +42,7 @@ public record SyncCall(HttpServletRequest http, String sentPath, Authenticator a
 
     /** Returns the signed-in person. Throws UNAUTHENTICATED, and FORBIDDEN for a token without an account. */
     public Caller caller() {
-        Identity identity = authenticator.require(http);
-        identity.requireAccount();
-        return authenticator.caller(http, Optional.of(identity), Optional.empty());
+        return authenticator.requireAccount(http);
     }
 
     /** Returns the name by which the app knows an account. An app signs out if the id of its user changes. */

@@ -176,6 +176,13 @@ public final class Authenticator {
         return caller(request, Optional.of(require(request)), Optional.empty());
     }
 
+    /** Returns the caller. Throws like {@link #require} and {@link Identity#requireAccount}. */
+    public Caller requireAccount(HttpServletRequest request) {
+        Identity identity = require(request);
+        identity.requireAccount();
+        return caller(request, Optional.of(identity), Optional.empty());
+    }
+
     /** Returns the caller. Throws like {@link #require}, and FORBIDDEN for a token of the node that can only write. */
     public Caller requireAccountOrAdministrator(HttpServletRequest request) {
         Caller caller = requireCaller(request);

@@ -71,8 +71,7 @@ public final class LogResource {
                 log.find(filter(url), text(url, "after"), PageLimit.ofAnswer(QueryParameters.limit(limit)));
         LogActors actors =
                 LogActors.of(database, found.items().stream().map(LogSearch.Match::change).toList(), _ -> true);
-        return new Document().with("Entries", found.items().stream().map(match -> describe(match, actors)).toList())
-                .with("Next", found.next().orElse(null));
+        return FileDocuments.slice(found, match -> describe(match, actors));
     }
 
     /** Streams all rows that match as CSV (RFC 4180). A slow client holds no connection to the database. */
@@ -89,8 +88,8 @@ public final class LogResource {
     @Path("reads")
     @Produces(Format.JSON_TYPE)
     public Document reads(@QueryParam("limit") @DefaultValue("50") String limit, @Context UriInfo url) {
-        return FileDocuments.reads(
-                reads.find(readFilter(url), text(url, "after"), PageLimit.ofAnswer(QueryParameters.limit(limit))));
+        PageLimit size = PageLimit.ofAnswer(QueryParameters.limit(limit));
+        return FileDocuments.slice(reads.find(readFilter(url), text(url, "after"), size), FileDocuments::read);
     }
 
     /** Streams all reads that match as CSV (RFC 4180). */

@@ -3,9 +3,11 @@ package apidrive.api.admin.drive;
 import java.util.Optional;
 
 import apidrive.api.accounts.ShareDocuments;
+import apidrive.api.files.FileDocuments;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.features.share.OldLinks;
+import apidrive.directory.features.share.Share;
 import apidrive.directory.features.share.Shares;
 import apidrive.http.Fields;
 import apidrive.http.auth.AccessFilter;
@@ -44,7 +46,7 @@ public final class ShareAdminResource {
 
     @GET
     public Document page(@QueryParam("after") @DefaultValue(ShareDocuments.FIRST) String after) {
-        return ShareDocuments.page(shares.all(Fields.id(after)),
-                share -> ShareDocuments.share(share, Optional.empty()));
+        return FileDocuments.page(shares.all(Fields.id(after)), share -> ShareDocuments.share(share, Optional.empty()),
+                Share::id);
     }
 }

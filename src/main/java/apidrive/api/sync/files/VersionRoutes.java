@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import apidrive.api.dav.Multistatus;
+import apidrive.api.files.FileDocuments;
 import apidrive.api.sync.SyncCall;
 import apidrive.api.sync.SyncRoutes;
 import apidrive.common.sql.Database;
@@ -67,7 +68,7 @@ public record VersionRoutes(Database database, Listing listing, Drives drives, O
             return Answer.of(204);
         }
         OpenFile open = drive.open(file.path(), Optional.of(version.number()));
-        return responder.of(open.object(), tag(version), open.version().label(), version.modifiedAt(),
+        return responder.of(open.object(), FileDocuments.tag(version), open.version().label(), version.modifiedAt(),
                 Map.of(), call.http()).without(Label.CONTENT_ENCODING);
     }
 
@@ -106,16 +107,12 @@ public record VersionRoutes(Database database, Listing listing, Drives drives, O
         return wanted.response(folder + second, name -> switch (name) {
             case "d:resourcetype" -> Optional.of(Multistatus.resourceType(false));
             case "d:getlastmodified" -> Optional.of(HttpDate.of(Instant.ofEpochSecond(second)));
-            case "d:getetag" -> Optional.of(tag(authored.version()));
+            case "d:getetag" -> Optional.of(FileDocuments.tag(authored.version()));
             case "d:getcontentlength", "oc:size" -> Optional.of(authored.version().object().size());
             case "d:getcontenttype" -> Optional.of(authored.version().label().mediaType());
             case "nc:version-author" -> authored.author().map(request.call()::knownName);
             default -> Optional.empty();
         });
-    }
-
-    private static String tag(FileVersion version) {
-        return "\"" + version.object().tag() + "\"";
     }
 
     private static RuntimeException missing() {
