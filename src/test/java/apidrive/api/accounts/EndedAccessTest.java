@@ -57,6 +57,7 @@ import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.files.space.Spaces;
+import apidrive.directory.people.account.AccountUpdate;
 import apidrive.directory.people.account.Accounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.Thorough;
@@ -194,7 +195,8 @@ class EndedAccessTest {
         invite(admin, "disabled-meanwhile");
         try (Connection change = node.directory().superuser().getConnection()) {
             change.setAutoCommit(false);
-            Accounts.setDisabled(change, "disabled-meanwhile", true, new Audit.Actor("operator", null));
+            Accounts.update(change, "disabled-meanwhile", AccountUpdate.ofDisabled(true),
+                    new Audit.Actor("operator", null));
             CompletableFuture<Integer> signIn = Background.supply(() -> stranger
                     .json("POST", "/api/drive/jwt", "Name", "disabled-meanwhile", "Password", PASSWORD).status());
             await().until(() -> signIn.isDone() || node.directory().number("""

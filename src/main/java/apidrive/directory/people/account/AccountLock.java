@@ -43,7 +43,7 @@ public record AccountLock(Database database) {
         if (Sql.run(connection, MARK, account.id()) > 0) {
             Audit.recordSuccess(connection, administrator, "lock-account", account.name());
         }
-        Accounts.setDisabled(connection, name, true, administrator);
+        Accounts.update(connection, name, AccountUpdate.ofDisabled(true), administrator);
         ExternalSignIn.endOtherSignIns(connection, account.id());
         Sql.run(connection, DELETE_CREDENTIALS, account.id());
         Sql.run(connection, DELETE_TOKENS_OF_DRIVE, account.id());

@@ -78,6 +78,19 @@ public final class AccountNames {
         return NAME_TAKEN.because("the name '" + name + "' is in use");
     }
 
+    /**
+     * Returns a name that a new account or group can get, derived from a text in any script. It has a number at its
+     * end if the plain one is in use, or was lately. "财务部" gives {@code id-} and a hash.
+     */
+    public static String freeName(Connection connection, String text) throws SQLException {
+        String wanted = derive(text).orElseGet(() -> "id-" + Integer.toHexString(text.hashCode()));
+        String name = wanted;
+        for (int number = 2; !mayRegister(connection, name); number++) {
+            name = wanted + number;
+        }
+        return name;
+    }
+
     /** Returns {@code koln} for "Köln"; empty without a digit or a Latin, Greek or Cyrillic letter. */
     public static Optional<String> derive(String text) {
         String spelled = LowerCase.of(Normalizer.normalize(text, Normalizer.Form.NFKD)).replaceAll("\\p{M}", "")

@@ -31,6 +31,18 @@ public record AccountUpdate(Optional<String> displayName, Optional<Boolean> isAd
     private static final String END_UPLOADS =
             "UPDATE directory.upload SET expires_at = 'epoch', writer = NULL WHERE uploader = ?";
 
+    public static AccountUpdate ofDisplayName(String name) {
+        return new AccountUpdate(Optional.of(name), Optional.empty(), Optional.empty());
+    }
+
+    public static AccountUpdate ofAdministrator(boolean isAdministrator) {
+        return new AccountUpdate(Optional.empty(), Optional.of(isAdministrator), Optional.empty());
+    }
+
+    public static AccountUpdate ofDisabled(boolean isDisabled) {
+        return new AccountUpdate(Optional.empty(), Optional.empty(), Optional.of(isDisabled));
+    }
+
     /** Changes a locked account, and ends the access that it loses. Throws MALFORMED. */
     void applyTo(Connection connection, Account account, Audit.Actor actor) throws SQLException {
         boolean isAdministrator = this.isAdministrator.orElse(account.isAdministrator());

@@ -176,22 +176,9 @@ public final class Accounts {
         return lock(connection, name);
     }
 
-    /**
-     * Returns a name that a new account or group can get, derived from a text in any script. It has a number at its
-     * end if the plain one is in use, or was lately. "财务部" gives {@code id-} and a hash.
-     */
-    public static String freeName(Connection connection, String text) throws SQLException {
-        String wanted = AccountNames.derive(text).orElseGet(() -> "id-" + Integer.toHexString(text.hashCode()));
-        String name = wanted;
-        for (int number = 2; !AccountNames.mayRegister(connection, name); number++) {
-            name = wanted + number;
-        }
-        return name;
-    }
-
-    /** Returns a name like {@link #freeName(Connection, String)}, in a transaction of its own. */
+    /** Returns a name like {@link AccountNames#freeName}, in a transaction of its own. */
     public String freeName(String text) {
-        return database.autocommit(connection -> freeName(connection, text));
+        return database.autocommit(connection -> AccountNames.freeName(connection, text));
     }
 
     /** Creates the account of a stranger, like {@link #create}. Throws FORBIDDEN unless registration is open. */
@@ -225,7 +212,13 @@ public final class Accounts {
      * it is enabled again. Throws NOT_FOUND and MALFORMED.
      */
     public void update(String name, AccountUpdate update, Audit.Actor actor) {
-        database.run(connection -> update.applyTo(connection, lock(connection, name), actor));
+        database.run(connection -> update(connection, name, update, actor));
+    }
+
+    /** Changes an account in the caller's transaction. */
+    public static void update(Connection connection, String name, AccountUpdate update, Audit.Actor actor)
+            throws SQLException {
+        update.applyTo(connection, lock(connection, name), actor);
     }
 
     /**
@@ -246,32 +239,11 @@ public final class Accounts {
             if (edit.setsEmail()) {
                 setEmail(connection, name, edit.email(), actor);
             }
-            edit.update().applyTo(connection, lock(connection, name), actor);
+            update(connection, name, edit.update(), actor);
             if (edit.name().isPresent()) {
                 rename(connection, name, edit.name().get(), actor);
             }
         });
-    }
-
-    /** Appoints or demotes an administrator in the caller's transaction. */
-    public static void setAdministrator(Connection connection, String name, boolean isAdministrator,
-            Audit.Actor actor) throws SQLException {
-        new AccountUpdate(Optional.empty(), Optional.of(isAdministrator), Optional.empty())
-                .applyTo(connection, lock(connection, name), actor);
-    }
-
-    /** Changes a display name in the caller's transaction. Throws MALFORMED. */
-    public static void setDisplayName(Connection connection, String name, String displayName, Audit.Actor actor)
-            throws SQLException {
-        new AccountUpdate(Optional.of(displayName), Optional.empty(), Optional.empty())
-                .applyTo(connection, lock(connection, name), actor);
-    }
-
-    /** Disables or enables an account in the caller's transaction, like {@link #update}. */
-    public static void setDisabled(Connection connection, String name, boolean isDisabled, Audit.Actor actor)
-            throws SQLException {
-        new AccountUpdate(Optional.empty(), Optional.empty(), Optional.of(isDisabled))
-                .applyTo(connection, lock(connection, name), actor);
     }
 
     /**
@@ -312,11 +284,13 @@ public final class Accounts {
      * anything, and KEY_CONFLICT if it has the last key of a group's encrypted files.
      */
     public void delete(String name, Audit.Actor actor) {
-        database.run(connection -> {
-            Account account = lockWithSpace(connection, name);
-            SpaceDeletion.delete(connection, account.name());
-            deleteWithoutSpace(connection, account, actor);
-        });
+        database.run(connection -> delete(connection, lockWithSpace(connection, name), actor));
+    }
+
+    /** Deletes an account or group that is locked with its space, in the caller's transaction. */
+    static void delete(Connection connection, Account account, Audit.Actor actor) throws SQLException {
+        SpaceDeletion.delete(connection, account.name());
+        deleteWithoutSpace(connection, account, actor);
     }
 
     /** Deletes a locked account or group that no longer has a space. Throws KEY_CONFLICT like {@link #delete}. */

@@ -126,7 +126,7 @@ public final class Departures {
                 handOverLinks(connection, leaver, actor);  // now the successor may share in the former own space
             } else {
                 handOverLinks(connection, leaver, actor);
-                delete(connection, person, actor);
+                Accounts.delete(connection, person, actor);
             }
         });
     }
@@ -144,7 +144,7 @@ public final class Departures {
             AccountKeys.requireNoLastKeys(person, preview(connection, person).lastKeyOf());
             disable(connection, person, actor);
             if (Spaces.isEmpty(connection, person.name())) {
-                delete(connection, person, actor);
+                Accounts.delete(connection, person, actor);
                 return true;
             }
             if (SpacePurge.start(connection, person.name())) {
@@ -191,13 +191,8 @@ public final class Departures {
     }
 
     private static void disable(Connection connection, Account person, Audit.Actor actor) throws SQLException {
-        Accounts.setAdministrator(connection, person.name(), false, actor);
+        Accounts.update(connection, person.name(), AccountUpdate.ofAdministrator(false), actor);
         AccountLock.apply(connection, person.name(), actor);
-    }
-
-    private static void delete(Connection connection, Account person, Audit.Actor actor) throws SQLException {
-        SpaceDeletion.delete(connection, person.name());
-        Accounts.deleteWithoutSpace(connection, person, actor);
     }
 
     private static void replaceWithGroup(Connection connection, Account person, Audit.Actor actor)

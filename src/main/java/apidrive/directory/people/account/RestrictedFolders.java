@@ -123,7 +123,7 @@ public final class RestrictedFolders {
         ChangeTarget folder = change.target(path);
         change.requireUnencrypted();
         requireOutsideVersioning(connection, folder.locked().found());
-        String name = Accounts.freeName(connection, outer.name() + " " + path.name());
+        String name = AccountNames.freeName(connection, outer.name() + " " + path.name());
         Accounts.create(connection, Accounts.Draft.group(name, path.name()), actor);
         for (Map.Entry<String, GroupRole> keeper : keepers(connection, outer, members).entrySet()) {
             Members.set(connection, name, keeper.getKey(), Optional.of(keeper.getValue()), actor);
@@ -166,8 +166,7 @@ public final class RestrictedFolders {
         target.log(Event.of(Action.MOVE, EntryPath.of(parent, path.key(), moved.entry()))
                 .withDetail(Event.OTHER_SPACE));
         Audit.recordSuccess(connection, caller.actor(), "unrestrict-folder", path.space() + " group=" + group.name());
-        SpaceDeletion.delete(connection, group.name());
-        Accounts.deleteWithoutSpace(connection, group, caller.actor());
+        Accounts.delete(connection, group, caller.actor());
     }
 
     /** Returns the group that has this folder. */

@@ -15,6 +15,7 @@ import apidrive.directory.base.identity.Account;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.secret.Secret;
 import apidrive.directory.files.space.Spaces;
+import apidrive.directory.people.account.AccountUpdate;
 import apidrive.directory.people.account.Accounts;
 import apidrive.directory.people.account.Members;
 import apidrive.directory.people.provider.ImportedLinks;
@@ -101,17 +102,18 @@ public record ImportedAccounts(Database database, String instance) {
             Audit.Actor actor) throws SQLException {
         Account account = last.account();
         if (applies(source.displayName(), last.displayName(), account.displayName())) {
-            Accounts.setDisplayName(connection, account.name(), source.displayName(), actor);
+            Accounts.update(connection, account.name(), AccountUpdate.ofDisplayName(source.displayName()), actor);
         }
         if (applies(source.email(), last.email(), account.email())) {
             Accounts.setEmail(connection, account.name(), source.email(), actor);
         }
         if (applies(source.isAdministrator(), last.isAdministrator(), account.isAdministrator())) {
-            Accounts.setAdministrator(connection, account.name(), source.isAdministrator(), actor);
+            Accounts.update(connection, account.name(), AccountUpdate.ofAdministrator(source.isAdministrator()),
+                    actor);
         }
         boolean changesState = source.isDisabled() ? !last.isDisabled() : last.isDisabled() && !last.isBarred();
         if (changesState) {
-            Accounts.setDisabled(connection, account.name(), source.isDisabled(), actor);
+            Accounts.update(connection, account.name(), AccountUpdate.ofDisabled(source.isDisabled()), actor);
         }
     }
 

@@ -19,6 +19,7 @@ import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.origin.OriginKind;
 import apidrive.directory.base.origin.Origins;
 import apidrive.directory.people.account.AccountNames;
+import apidrive.directory.people.account.AccountUpdate;
 import apidrive.directory.people.account.Accounts;
 import apidrive.directory.people.account.LdapAccounts;
 import apidrive.directory.people.account.Members;
@@ -90,7 +91,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         }
         String wanted = Names.ofPerson(person);
         String name = AccountNames.mayRegister(connection, wanted) && !AccountNames.isAddress(connection, wanted)
-                ? wanted : Accounts.freeName(connection, Names.stem(person));
+                ? wanted : AccountNames.freeName(connection, Names.stem(person));
         Account account = Accounts.create(connection,
                 Accounts.Draft.person(name, person.displayName(), Optional.empty()), actor);
         Origins.setProvider(connection, Origins.Target.of(OriginKind.ACCOUNT, account.id()), provider.id());
@@ -138,7 +139,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         for (Group group : mappings().undecided(groups).stream().sorted(comparing(Group::name)).toList()) {
             if (provider.groups().creates(group) && !Names.isId(group.name()) && !hasLocalNamesake(group)
                     && mappings().haveRoom()) {
-                Accounts.Draft draft = Accounts.Draft.group(Accounts.freeName(connection, group.name()),
+                Accounts.Draft draft = Accounts.Draft.group(AccountNames.freeName(connection, group.name()),
                         Names.displayName(group.name()));
                 mappings().add(group, Accounts.create(connection, draft, actor).id());
             }
@@ -176,7 +177,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
     private boolean followAdministrators(Account account, Set<Group> groups, Link.Given given) throws SQLException {
         if (provider.groups().appoints(groups)) {
             if (!account.isAdministrator() && !provider.isOff()) {
-                Accounts.setAdministrator(connection, account.name(), true, actor);
+                Accounts.update(connection, account.name(), AccountUpdate.ofAdministrator(true), actor);
                 Origins.setProvider(connection, Origins.Target.of(OriginKind.ADMINISTRATOR, account.id()),
                         provider.id());
                 return true;
@@ -189,7 +190,7 @@ record Follower(Connection connection, ProviderRow provider, Audit.Actor actor) 
         if (!Link.hasOtherAdministrator(connection, account.name())) {
             return true;
         }
-        Accounts.setAdministrator(connection, account.name(), false, actor);
+        Accounts.update(connection, account.name(), AccountUpdate.ofAdministrator(false), actor);
         return false;
     }
 

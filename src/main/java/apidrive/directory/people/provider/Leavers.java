@@ -10,6 +10,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.origin.OriginKind;
 import apidrive.directory.base.origin.Origins;
+import apidrive.directory.people.account.AccountUpdate;
 import apidrive.directory.people.account.Accounts;
 
 /**
@@ -38,7 +39,7 @@ public record Leavers(Database database, Provider provider) {
             boolean isEnabled = name.isPresent() && !Accounts.lock(connection, name.get()).isDisabled();
             ProviderRow.lockActive(connection, provider.kind(), provider.issuer());
             if (isEnabled && findAccount(connection, subject).equals(name)) {
-                Accounts.setDisabled(connection, name.get(), true, ACTOR);
+                Accounts.update(connection, name.get(), AccountUpdate.ofDisabled(true), ACTOR);
                 Sql.run(connection, MARK, name.get());
             }
         });
@@ -50,7 +51,7 @@ public record Leavers(Database database, Provider provider) {
             Origins.Target account = Origins.Target.of(OriginKind.ACCOUNT, Accounts.lock(connection, name).id());
             ProviderRow row = ProviderRow.lockActive(connection, provider.kind(), provider.issuer());
             if (findLeft(connection, subject).equals(Optional.of(name))) {
-                Accounts.setDisabled(connection, name, false, ACTOR);
+                Accounts.update(connection, name, AccountUpdate.ofDisabled(false), ACTOR);
                 Origins.setProvider(connection, account, row.id());
             }
         }));

@@ -66,7 +66,7 @@ final class Renames {
                 ? name : Optional.empty();
     }
 
-    /** The name may have the number that {@link Accounts#freeName} adds. */
+    /** The name may have the number that {@link AccountNames#freeName} adds. */
     private static boolean hasNameOfProvider(Link link) {
         return link.account().filter(name -> name.equals(Names.ofPerson(link.person()))
                         || name.matches(Pattern.quote(Names.stem(link.person())) + "\\d*"))

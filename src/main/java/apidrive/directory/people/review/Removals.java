@@ -23,6 +23,7 @@ import apidrive.directory.features.webhook.Webhooks;
 import apidrive.directory.files.change.Directory;
 import apidrive.directory.people.account.AccountKeys;
 import apidrive.directory.people.account.AccountLock;
+import apidrive.directory.people.account.AccountUpdate;
 import apidrive.directory.people.account.Accounts;
 import apidrive.directory.people.account.Members;
 import apidrive.directory.people.credential.Applications;
@@ -79,6 +80,6 @@ public record Removals(Directory directory, Database database, Shares shares, St
         if (actor.account().equals(Optional.of(Accounts.get(connection, name).id()))) {
             throw MALFORMED.because("these are your own rights, which you need for this review");
         }
-        Accounts.setAdministrator(connection, name, false, actor);
+        Accounts.update(connection, name, AccountUpdate.ofAdministrator(false), actor);
     }
 }

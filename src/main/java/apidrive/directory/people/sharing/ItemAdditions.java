@@ -23,6 +23,7 @@ import apidrive.directory.files.change.Action;
 import apidrive.directory.files.change.Directory;
 import apidrive.directory.files.lookup.PathLookup;
 import apidrive.directory.files.space.Spaces;
+import apidrive.directory.people.account.AccountNames;
 import apidrive.directory.people.account.Accounts;
 import apidrive.directory.people.account.Members;
 import apidrive.directory.people.account.RestrictedFolders;
@@ -66,7 +67,7 @@ public record ItemAdditions(Directory directory, Database database, ImportedItem
             return;
         }
         database.run(connection -> {
-            String group = Accounts.freeName(connection, FileName.withEnd(
+            String group = AccountNames.freeName(connection, FileName.withEnd(
                     folder.map(path -> path.space() + " ").orElse("") + name, "", MAX_NAME_BYTES));
             Accounts.create(connection, Accounts.Draft.group(group, name), caller.actor());
             insert(connection, group, Optional.empty(), 0);

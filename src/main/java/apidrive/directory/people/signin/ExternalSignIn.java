@@ -108,6 +108,6 @@ public final class ExternalSignIn {
         String wanted = address.map(text -> text.split("[@+]", 2)[0]).flatMap(AccountNames::derive)
                 .filter(name -> !AccountNames.isReserved(name)).orElse("user");
         return Accounts.register(connection,
-                Accounts.Draft.person(Accounts.freeName(connection, wanted), label, address), client);
+                Accounts.Draft.person(AccountNames.freeName(connection, wanted), label, address), client);
     }
 }
