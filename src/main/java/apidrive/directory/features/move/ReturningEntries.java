@@ -46,6 +46,7 @@ final class ReturningEntries {
                    parent = (SELECT entry FROM directory.entry
                               WHERE space = (SELECT target FROM given) AND parent IS NULL AND key = 'trash/')
               FROM leaving WHERE entry.ctid = address""".formatted(REARRANGED, Places.saveUntil("deleted_at"));
+    /** Ends that wait at the time of this move. {@link MovedRows} then gives the entries their new places. */
     private static final String END_WAITING = MovedTree.WITH_MOVED + """
             , leaving AS MATERIALIZED (%s),
             saved AS (%s)

@@ -13,6 +13,7 @@ import apidrive.common.sql.Database;
 import apidrive.common.sql.Instants;
 import apidrive.common.sql.Sql;
 import apidrive.directory.files.log.Event;
+import apidrive.directory.files.log.LoggedChange;
 import apidrive.directory.files.rewind.Actor;
 
 /**
@@ -29,8 +30,6 @@ public final class AlertJob implements Job {
     private static final Duration PAUSE = Duration.ofMinutes(2);
     private static final Duration MAX_LEAD = Duration.ofHours(1);  // for an actor that never pauses
 
-    /** Null for the steps of a rewind, and for lifecycle rules. */
-    private static final String ACTOR = "COALESCE(credential, substring(actor FROM '^link (.{36})$')::uuid)";
     private static final String NEXT = """
             SELECT number FROM (SELECT number, sum(size) OVER (ORDER BY number) - size AS earlier
                                   FROM directory.alert_queue ORDER BY number LIMIT 200) AS oldest
@@ -75,7 +74,8 @@ public final class AlertJob implements Job {
                  GROUP BY who, change.entry
                     ON CONFLICT (actor, entry) DO UPDATE SET space = excluded.space, at = GREATEST(old.at, excluded.at)
                 RETURNING actor)
-            SELECT DISTINCT actor FROM counted""".formatted(ACTOR, Event.OTHER_SPACE, WINDOW);
+            SELECT DISTINCT actor FROM counted"""
+            .formatted(LoggedChange.SOURCE, Event.OTHER_SPACE, WINDOW);
     private static final String BURST = """
             SELECT first, at FROM (SELECT lag(at, %d) OVER (ORDER BY at) AS first, at
                                      FROM directory.alert_file WHERE actor = ?) AS file
@@ -84,7 +84,8 @@ public final class AlertJob implements Job {
             "SELECT id FROM directory.alert WHERE actor = ? AND at > ?::timestamptz - interval '24 hours'";
     private static final String EARLIER = """
             SELECT at, account FROM directory.change
-             WHERE at >= ? AND at <= ? AND %s = ? AND action <> 'read' ORDER BY at, number LIMIT 1""".formatted(ACTOR);
+             WHERE at >= ? AND at <= ? AND %s = ? AND action <> 'read' ORDER BY at, number LIMIT 1"""
+            .formatted(LoggedChange.SOURCE);
     private static final String RAISE = """
             INSERT INTO directory.alert (actor, kind, name, owner, since, at)
             SELECT actor_id, kind, CASE WHEN kind <> 'browser' THEN NULLIF(rtrim(name, '/'), '') END,

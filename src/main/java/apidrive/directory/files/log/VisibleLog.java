@@ -75,23 +75,13 @@ public final class VisibleLog {
     private final Found top;
     private final Caller caller;
     private final Optional<String> starts;  // empty: the caller's right is not a share
-    private final boolean seesActors;
     private final boolean hasReads;
 
-    private VisibleLog(Found top, Caller caller, Optional<String> starts) {
+    private VisibleLog(Found top, Caller caller, Optional<String> starts, boolean hasReads) {
         this.top = top;
         this.caller = caller;
         this.starts = starts;
-        this.seesActors = seesActors(caller, top.path());
-        this.hasReads = false;
-    }
-
-    private VisibleLog(VisibleLog changes) {
-        this.top = changes.top;
-        this.caller = changes.caller;
-        this.starts = changes.starts;
-        this.seesActors = changes.seesActors;
-        this.hasReads = true;
+        this.hasReads = hasReads;
     }
 
     /** Returns empty if there is no such space, or if the caller may see nothing in it. A link sees no log. */
@@ -102,11 +92,11 @@ public final class VisibleLog {
         Caller account = caller.withoutLimit();
         Found top = PathLookup.find(connection, new FilePath(space, List.of()), account);
         if (top.isVisible() && VisibleHistory.start(connection, top, account, Right.SEE).equals(VisibleHistory.ALL)) {
-            return Optional.of(new VisibleLog(top, caller, Optional.empty()));
+            return Optional.of(new VisibleLog(top, caller, Optional.empty(), false));
         }
         return Sql.first(connection, STARTS, row -> Optional.ofNullable(row.getString(1)),
                 account.subjects(connection), top.space()).orElseThrow()
-                .map(starts -> new VisibleLog(top, caller, Optional.of(starts)));
+                .map(starts -> new VisibleLog(top, caller, Optional.of(starts), false));
     }
 
     /** Whether the caller may know who has changed what it sees at this path. */
@@ -116,7 +106,7 @@ public final class VisibleLog {
 
     /** Returns a log that also has the reads of administrators, if the caller sees the whole space. */
     VisibleLog withReads() {
-        return new VisibleLog(this);
+        return new VisibleLog(top, caller, starts, true);
     }
 
     /** The number of the space. */
@@ -167,7 +157,7 @@ public final class VisibleLog {
         Optional<CredentialLimit.Folder> folder = caller.limit().folder().filter(own -> !own.path().isTop());
         Object[] viewer = {starts.orElse(null), folder.map(CredentialLimit.Folder::entry).orElse(null),
             folder.map(own -> own.path().toString()).orElse(null), starts.isEmpty() && !caller.limit().isLimited(),
-            seesActors, space(), hasReads};
+            seesActors(caller, top.path()), space(), hasReads};
         return page.read(connection, SELECT + rest, reader,
                 Stream.concat(Arrays.stream(viewer), Arrays.stream(values)).toArray());
     }

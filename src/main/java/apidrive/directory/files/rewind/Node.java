@@ -35,7 +35,10 @@ final class Node {
     boolean isDeletedByActor;
     /** When the actor first changed it; null if the actor has not. */
     Instant touchedAt;
-    /** When the actor brought it to the first of the places that the undo takes back; null if there is none. */
+    /**
+     * When the actor brought it to the first of the places that the undo takes back; null if there is none. If its
+     * folder is merged into another and was displaced earlier, it gets that time.
+     */
     Instant displacedAt;
     /** If it is to be removed: when others deleted it or its folder; {@link Instant#MIN} if the actor has made it. */
     Instant absentSince = Instant.MIN;

@@ -27,21 +27,26 @@ public final class RecentDeletions {
              WHERE ('account ' || account = ANY (?) OR name = 'public'
                     OR space IN (SELECT space FROM directory.share WHERE subject = ANY (?)))
                AND EXISTS (SELECT FROM directory.trash WHERE trash.space = space.space)""";
-    /** Finds the latest item of each group first. OFFSET 0 makes PostgreSQL stop checking when the page is full. */
+    /**
+     * The ids of the newest groups. It reads the trash backwards, and takes a group at the last of its items that the
+     * caller sees. OFFSET 0 makes PostgreSQL stop when it has enough.
+     */
+    private static final String NEWEST_GROUPS = """
+            SELECT group_id
+              FROM (SELECT * FROM directory.trash WHERE space = ? AND deleted_at < ?
+                     ORDER BY deleted_at DESC OFFSET 0) AS item
+             WHERE NOT EXISTS (SELECT FROM visible WHERE group_id = item.group_id
+                                  AND (deleted_at, entry) > (item.deleted_at, item.entry) OFFSET 0)
+               AND EXISTS (SELECT FROM visible WHERE entry = item.entry OFFSET 0)
+             ORDER BY deleted_at DESC LIMIT ?""";
+    /** Sums up each of those groups in the columns of {@link Trash#item}, followed by its size and its last path. */
     private static final String GROUPS = """
             WITH visible AS NOT MATERIALIZED (SELECT trash.*, version %s)
             SELECT min(entry), min(path COLLATE "C"), max(deleted_at), max(ends_at), bool_and(version IS NOT NULL),
-                   bool_or(is_partial), bool_or(is_moved), group_id, directory.present_name(NULL,
-                       regexp_replace(min(deleted_by), ' [^ ]*( move)?$', ''), max(deleted_at)),
-                   count(*), max(path COLLATE "C") FROM visible
-             WHERE group_id = ANY (ARRAY(
-                   SELECT group_id FROM (SELECT * FROM directory.trash WHERE space = ? AND deleted_at < ?
-                                          ORDER BY deleted_at DESC OFFSET 0) AS latest
-                    WHERE NOT EXISTS (SELECT FROM visible WHERE group_id = latest.group_id
-                                         AND (deleted_at, entry) > (latest.deleted_at, latest.entry) OFFSET 0)
-                      AND EXISTS (SELECT FROM visible WHERE entry = latest.entry OFFSET 0)
-                    ORDER BY deleted_at DESC LIMIT ?))
-             GROUP BY group_id ORDER BY 3 DESC""".formatted(Trash.VISIBLE);
+                   bool_or(is_partial), bool_or(is_moved), group_id, %s, count(*), max(path COLLATE "C")
+              FROM visible WHERE group_id = ANY (ARRAY(%s))
+             GROUP BY group_id ORDER BY max(deleted_at) DESC"""
+            .formatted(Trash.VISIBLE, Trash.deleter("min(deleted_by)", "max(deleted_at)"), NEWEST_GROUPS);
 
     /** Items that were deleted together. The summary has their first path, lowest number and latest times. */
     public record Deletion(Trash.Item summary, int count, String lastPath) {

@@ -56,9 +56,8 @@ public final class Trash {
                                   AND subject = ANY (?) AND may_delete))
             """;
     private static final String ITEMS = """
-            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial, is_moved, group_id,
-                   directory.present_name(NULL, regexp_replace(deleted_by, ' [^ ]*( move)?$', ''), deleted_at)
-            """ + VISIBLE;
+            SELECT entry, path, deleted_at, ends_at, version IS NOT NULL, is_partial, is_moved, group_id, %s
+            """.formatted(deleter("deleted_by", "deleted_at")) + VISIBLE;
     private static final String PAGE = ITEMS + "AND entry > ? ORDER BY entry LIMIT ?";
     /** A folder comes before the files that were in it. Of two items with one path, the newer file comes first. */
     private static final String OF_GROUP = ITEMS + """
@@ -333,6 +332,11 @@ public final class Trash {
     private static boolean usesQuota(Change change, String sql, int space, long number) throws SQLException {
         return Sql.first(change.connection(), sql, row -> Instants.instant(row, 1), space, number, change.now())
                 .orElseThrow(() -> missing(number)).equals(History.NO_END);
+    }
+
+    /** Returns an SQL expression for the present name of the client in a {@link TrashGroups#client} of some time. */
+    static String deleter(String client, String time) {
+        return "directory.present_name(NULL, regexp_replace(%s, ' [^ ]*( move)?$', ''), %s)".formatted(client, time);
     }
 
     static Item item(String space, ResultSet row, Caller caller) throws SQLException {
