@@ -54,7 +54,7 @@ public abstract class RowsOnly {
     protected final Database runner = new Database(database.runner());
     protected volatile Duration passed = Duration.ZERO;
     protected final Directory directory =
-            new Directory(runner, () -> NodeId.LOWEST, () -> Instant.now().plus(passed), WINDOW, () -> { });
+            Directories.unlimited(runner, () -> NodeId.LOWEST, () -> Instant.now().plus(passed), WINDOW, () -> { });
     protected final Listing listing = new Listing(runner);
     protected final Trash trash = new Trash(directory, runner);
     protected final Shares shares = new Shares(directory, runner, new MasterKey(new byte[32]));

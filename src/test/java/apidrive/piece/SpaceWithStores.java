@@ -30,6 +30,7 @@ import apidrive.common.tree.TreeBuilder;
 import apidrive.common.tree.TreeShape;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
+import apidrive.directory.Directories;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.secret.MasterKey;
@@ -79,7 +80,7 @@ final class SpaceWithStores implements AutoCloseable {
     private final UUID account = UUID.randomUUID();
     private final Database runner = new Database(database.runner());
     private final Directory directory =
-            new Directory(runner, () -> SmallNetwork.SELF, () -> now, RESTORE_WINDOW, () -> { });
+            Directories.unlimited(runner, () -> SmallNetwork.SELF, () -> now, RESTORE_WINDOW, () -> { });
     private final Stores registry = new Stores(runner, new MasterKey(new byte[32]), () -> DrivePolicy.OPEN);
     private final PieceTables tables = PieceTables.of(runner, RESTORE_WINDOW, true);
     private final Map<ChunkId, Chunk> chunks = new HashMap<>();

@@ -63,12 +63,6 @@ public final class Directory {
         void on(Change change) throws SQLException;
     }
 
-    /** A directory that does not limit what owners store in public spaces, and does not know its disk. */
-    public Directory(Database database, Supplier<NodeId> id, InstantSource clock, Duration restoreWindow,
-            Runnable beforeChange) {
-        this(database, id, clock, restoreWindow, beforeChange, (connection, owner) -> { }, () -> Long.MAX_VALUE);
-    }
-
     /**
      * @param id            returns the id of the directory, which owns the pins
      * @param restoreWindow how long nodes keep the bytes of deleted files, in case a backup is restored

@@ -19,8 +19,8 @@ import apidrive.app.TestNode;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.NodeId;
+import apidrive.directory.Directories;
 import apidrive.directory.base.right.Caller;
-import apidrive.directory.files.change.Directory;
 import apidrive.directory.people.account.Accounts;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,7 +45,7 @@ class BucketAccessTest {
     static void start() {
         database = new Database(node.directory().runner());
         access = new BucketAccess(
-                new Directory(database, () -> NodeId.LOWEST, InstantSource.system(), Duration.ZERO, () -> { }),
+                Directories.unlimited(database, () -> NodeId.LOWEST, InstantSource.system(), Duration.ZERO, () -> { }),
                 database);
         owner = invite(administrator(node), "opener");
         other = invite(administrator(node), "visitor");

@@ -19,6 +19,7 @@ import apidrive.common.config.Settings;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
 import apidrive.common.sql.TimeLimit;
+import apidrive.directory.Directories;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Subjects;
@@ -50,7 +51,7 @@ class CostlyTreesTest {
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
     private final Directory directory =
-            new Directory(runner, () -> SmallNetwork.SELF, InstantSource.system(), Duration.ZERO, () -> { });
+            Directories.unlimited(runner, () -> SmallNetwork.SELF, InstantSource.system(), Duration.ZERO, () -> { });
 
     @AfterEach
     void close() {

@@ -33,6 +33,7 @@ import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
+import apidrive.directory.Directories;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Subjects;
@@ -65,7 +66,7 @@ class DirectoryTest {
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
     private final Directory directory =
-            new Directory(runner, () -> SmallNetwork.SELF, () -> NOON, Duration.ZERO, () -> { });
+            Directories.unlimited(runner, () -> SmallNetwork.SELF, () -> NOON, Duration.ZERO, () -> { });
     private final Listing listing = new Listing(runner);
     private final Trash trash = new Trash(directory, runner);
     private final TrashCleanupJob cleanup = new TrashCleanupJob(runner, Duration.ZERO);

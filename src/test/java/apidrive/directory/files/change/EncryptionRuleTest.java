@@ -20,6 +20,7 @@ import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.EncryptedForm;
+import apidrive.directory.Directories;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.files.space.Spaces;
@@ -50,7 +51,7 @@ class EncryptionRuleTest {
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
     private final Directory directory =
-            new Directory(runner, () -> SmallNetwork.SELF, Instant::now, Duration.ZERO, () -> { });
+            Directories.unlimited(runner, () -> SmallNetwork.SELF, Instant::now, Duration.ZERO, () -> { });
 
     @BeforeEach
     void createEncryptedSpace() {

@@ -21,6 +21,7 @@ import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
+import apidrive.directory.Directories;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Subjects;
@@ -48,8 +49,8 @@ class SharedSpaceTest {
     private final TestDatabase database = TestDatabase.migrated();
     private final Database runner = new Database(database.runner());
     private Instant now = Instant.parse("2026-01-01T12:00:00Z");
-    private final Directory directory = new Directory(runner, () -> SmallNetwork.SELF, () -> now, Duration.ZERO,
-            () -> { });
+    private final Directory directory = Directories.unlimited(runner, () -> SmallNetwork.SELF, () -> now,
+            Duration.ZERO, () -> { });
     private final Trash trash = new Trash(directory, runner);
     private final TrashCleanupJob cleanup = new TrashCleanupJob(runner, Duration.ZERO);
 

@@ -33,6 +33,7 @@ import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.NodeId;
+import apidrive.directory.Directories;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
@@ -79,7 +80,7 @@ class HistoryTest {
     private Instant now = Instant.now().minus(Duration.ofDays(10));
     private Capacity drive = new Capacity(10_000, 10_000);
     private final Directory directory =
-            new Directory(runner, () -> NodeId.LOWEST, () -> now, Duration.ofDays(2), () -> { });
+            Directories.unlimited(runner, () -> NodeId.LOWEST, () -> now, Duration.ofDays(2), () -> { });
     private final HistoryJob job = new HistoryJob(runner, Duration.ofDays(2), () -> Optional.of(drive));
     private final Trash trash = new Trash(directory, runner);
     private final Spaces spaces = new Spaces(runner);

@@ -22,6 +22,7 @@ import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
+import apidrive.directory.Directories;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
@@ -68,7 +69,7 @@ class FoldTest {
     private final Random random = new Random(1);
     private final Instant now = Instant.parse("2026-01-01T12:00:00Z");
     private final Directory directory =
-            new Directory(runner, () -> SmallNetwork.SELF, () -> now, Duration.ZERO, () -> { });
+            Directories.unlimited(runner, () -> SmallNetwork.SELF, () -> now, Duration.ZERO, () -> { });
     private final Trash trash = new Trash(directory, runner);
     private final Caller ada = new Caller("ada", "127.0.0.1/32", false, Optional.of(new Accounts(runner)
             .create(Accounts.Draft.person("ada", Optional.empty(), Optional.empty()), ADMIN).id()), Optional.empty(),

@@ -14,6 +14,7 @@ import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
+import apidrive.directory.Directories;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
@@ -45,7 +46,7 @@ final class LogFixture {
 
     LogFixture(TestDatabase database) {
         runner = new Database(database.runner());
-        directory = new Directory(runner, () -> SmallNetwork.SELF, () -> NOW, Duration.ZERO, () -> { });
+        directory = Directories.unlimited(runner, () -> SmallNetwork.SELF, () -> NOW, Duration.ZERO, () -> { });
         shares = new Shares(directory, runner, new MasterKey(new byte[32]));
         owner = newAccount();
         guest = newAccount();

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 import apidrive.common.wire.NodeId;
+import apidrive.directory.Directories;
 import apidrive.directory.files.change.Directory;
 import apidrive.directory.files.trash.Trash;
 import org.junit.jupiter.api.Test;
@@ -279,7 +280,7 @@ class RewindTest extends RewindFixture {
 
     /** Leaves a rewind of Ada's space that has its plan, and has run no step. */
     private void startAndDie(Instant moment) {
-        Directory stopped = new Directory(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () -> {
+        Directory stopped = Directories.unlimited(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () -> {
             throw new IllegalStateException("the node has died");
         });
         assertThatThrownBy(() -> new Rewinds(stopped, runner).start(path("ada/"), moment, ada))

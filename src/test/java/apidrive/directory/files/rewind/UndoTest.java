@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import apidrive.common.wire.NodeId;
+import apidrive.directory.Directories;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.files.change.Directory;
 import apidrive.directory.protocols.s3.Buckets;
@@ -488,7 +489,7 @@ class UndoTest extends RewindFixture {
         delete(bob, "d/b");
         put(bob, "ada/w/other", 13);
         AtomicInteger changes = new AtomicInteger();
-        Directory dying = new Directory(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () -> {
+        Directory dying = Directories.unlimited(runner, () -> NodeId.LOWEST, directory::now, WINDOW, () -> {
             if (changes.incrementAndGet() > 1) {  // after the plan
                 throw new IllegalStateException("the node has died");
             }

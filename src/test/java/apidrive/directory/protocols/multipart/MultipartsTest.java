@@ -24,6 +24,7 @@ import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.wire.Digest;
+import apidrive.directory.Directories;
 import apidrive.directory.base.identity.Audit;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
@@ -58,7 +59,7 @@ public class MultipartsTest {
     private final Database runner = new Database(database.runner());
     private Instant now = NOON;
     private final Directory directory =
-            new Directory(runner, () -> SmallNetwork.SELF, () -> now, RESTORE_WINDOW, () -> { });
+            Directories.unlimited(runner, () -> SmallNetwork.SELF, () -> now, RESTORE_WINDOW, () -> { });
     private final Multiparts uploads = new Multiparts(directory, runner);
     private final MultipartCleanupJob cleanup = new MultipartCleanupJob(runner, RESTORE_WINDOW);
     private final Spaces spaces = new Spaces(runner);

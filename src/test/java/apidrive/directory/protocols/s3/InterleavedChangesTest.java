@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 
 import apidrive.common.sql.Database;
 import apidrive.common.wire.NodeId;
+import apidrive.directory.Directories;
 import apidrive.directory.RowsOnly;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Right;
@@ -123,7 +124,7 @@ class InterleavedChangesTest extends RowsOnly {
     private Directory interruptedAfter(String sql, Runnable... others) {
         AtomicBoolean isDue = new AtomicBoolean();
         Iterator<Runnable> left = List.of(others).iterator();
-        return new Directory(Database.of(() -> {
+        return Directories.unlimited(Database.of(() -> {
             Connection real = database.runner().getConnection();
             return Reflection.newProxy(Connection.class, (proxy, method, arguments) -> {
                 if (method.getName().equals("prepareStatement")) {

@@ -17,6 +17,7 @@ import apidrive.cluster.release.DeletionPause;
 import apidrive.cluster.replication.SmallNetwork;
 import apidrive.common.sql.Database;
 import apidrive.common.tree.Label;
+import apidrive.directory.Directories;
 import apidrive.directory.base.connection.GuardedClock;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
@@ -294,7 +295,7 @@ class LifecycleTest {
     }
 
     private Directory directory(Runnable beforeChange) {
-        return new Directory(runner, () -> SmallNetwork.SELF, () -> now, Duration.ofDays(2), beforeChange);
+        return Directories.unlimited(runner, () -> SmallNetwork.SELF, () -> now, Duration.ofDays(2), beforeChange);
     }
 
     private void createSpace(String name) {
