@@ -149,6 +149,14 @@ public final class Database {
         return inTransaction(BY_INDEX, work);
     }
 
+    /** Runs {@link #inTransactionByIndex such a transaction} that has no result. */
+    public void runByIndex(Step step) {
+        run(connection -> {
+            configure(connection, BY_INDEX);
+            step.on(connection);
+        });
+    }
+
     /** Reads like {@link #inTransactionByIndex}, but all statements see the database as it was at one moment. */
     public <T> T inSnapshot(Work<T> work) {
         return inTransaction(SNAPSHOT + "; " + BY_INDEX, work);

@@ -3,7 +3,6 @@ package apidrive.directory.features.store;
 import static apidrive.common.problem.Problem.STORE_UNAVAILABLE;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,9 +116,7 @@ public final class PieceDeletions {
 
     /** Schedules the deletion of keys, or changes its time. Recording a piece with such a key cancels it. */
     public void schedule(Collection<Piece.Place> places, Instant at) {
-        database.run(connection -> {
-            schedule(connection, places, at);
-        });
+        database.run(connection -> schedule(connection, places, at));
     }
 
     /** Postpones the deletion of keys that are still being written. Throws STORE_UNAVAILABLE if one has begun. */
@@ -155,7 +152,7 @@ public final class PieceDeletions {
 
     /** Returns the working stores that have keys to delete now. */
     public List<UUID> storesWithDue(Instant now) {
-        return database.rows(STORES_WITH_DUE, PieceDeletions::id, now);
+        return database.rows(STORES_WITH_DUE, Sql::uuid, now);
     }
 
     /** Counts the keys that are to be deleted, now or later, from a store and from the others of its space. */
@@ -176,7 +173,7 @@ public final class PieceDeletions {
     /** Returns a key that is due; the caller may now delete it. Empty if there is none, or during a pause. */
     public Optional<UUID> start(UUID store, Instant now) {
         return database.inTransactionByIndex(connection -> {
-            Optional<UUID> key = Sql.first(connection, START, PieceDeletions::id, now.plus(RETRY), store, now);
+            Optional<UUID> key = Sql.first(connection, START, Sql::uuid, now.plus(RETRY), store, now);
             boolean isReferenced = key.isPresent() && Sql.run(connection, CANCEL_IF_REFERENCED, store, key.get()) > 0;
             return isReferenced ? Optional.empty() : key;
         });
@@ -210,9 +207,5 @@ public final class PieceDeletions {
 
     private static ProblemException tookTooLong() {
         return STORE_UNAVAILABLE.because("writing a piece took too long");
-    }
-
-    private static UUID id(ResultSet row) throws SQLException {
-        return row.getObject(1, UUID.class);
     }
 }

@@ -99,12 +99,11 @@ public final class Pieces {
     /** Records a written stripe. Throws STORE_UNAVAILABLE if the set was given up, or another writer was faster. */
     public void add(Stripe stripe, Instant now) {
         PieceSet set = stripe.set();
-        database.inTransactionByIndex(connection -> {
+        database.runByIndex(connection -> {
             if (!PieceSets.extendClaim(connection, set, now)) {
                 throw STORE_UNAVAILABLE.because("the file was deleted, or the storage policy has changed");
             }
             insert(connection, stripe, now);
-            return null;
         });
     }
 
@@ -131,11 +130,11 @@ public final class Pieces {
      */
     public void replace(Stripe stripe, List<Piece> written, Instant now) {
         PieceSet set = stripe.set();
-        database.inTransactionByIndex(connection -> {
+        database.runByIndex(connection -> {
             List<Piece> current = Sql.rows(connection, STRIPE + " FOR UPDATE OF piece", Pieces::piece, set.space(),
                     set.id(), stripe.number());
             if (!keys(current).equals(keys(stripe.pieces()))) {
-                return null;
+                return;
             }
             for (Piece piece : written) {
                 Piece.Place place = piece.place().orElseThrow();
@@ -145,7 +144,6 @@ public final class Pieces {
                 PieceDeletions.schedule(connection, current.get(piece.number()).place().stream().toList(),
                         now.plus(restoreWindow));
             }
-            return null;
         });
     }
 

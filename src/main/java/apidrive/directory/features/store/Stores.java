@@ -106,9 +106,7 @@ public final class Stores implements StoreSecrets {
 
     /** Adds a store, without contacting it. Throws NAME_TAKEN, and FORBIDDEN also if the space has too many. */
     public void add(Optional<String> space, Draft draft, Caller caller) {
-        database.run(connection -> {
-            add(connection, space, draft, caller);
-        });
+        database.run(connection -> add(connection, space, draft, caller));
     }
 
     /**
@@ -169,9 +167,7 @@ public final class Stores implements StoreSecrets {
 
     /** Saves credentials that have been checked. The store counts as healthy until its next health check. */
     public void replaceSecrets(Optional<String> space, UUID id, Map<String, String> secrets, Caller caller) {
-        database.run(connection -> {
-            replaceSecrets(connection, space, id, secrets, caller);
-        });
+        database.run(connection -> replaceSecrets(connection, space, id, secrets, caller));
     }
 
     /** Returns the keys of a few pieces that a store should have. */

@@ -138,10 +138,7 @@ public final class Transactions {
 
     void transfer(FilePath from, FilePath to, Caller caller, Transfer work) {
         admit(Action.MOVE, caller);
-        database.inTransactionByIndex(connection -> {
-            requireAccess(connection, from, to, caller);
-            return null;
-        });
+        database.runByIndex(connection -> requireAccess(connection, from, to, caller));
         TimeLimit.explainTimeout(() -> inTransaction(connection -> {
             SpaceLock.acquireBoth(connection, from.space(), to.space());
             ChangeTime time = ChangeTime.start(clock, restoreWindow);

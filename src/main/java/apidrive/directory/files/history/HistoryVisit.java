@@ -76,10 +76,7 @@ final class HistoryVisit {
 
     /** Decides when the space is due again. */
     void end(boolean isFinished, Instant now) {
-        database.inTransactionByIndex(connection -> {
-            HistoryQueue.endVisit(connection, space.number(), now, took, isFinished);
-            return null;
-        });
+        database.runByIndex(connection -> HistoryQueue.endVisit(connection, space.number(), now, took, isFinished));
     }
 
     private void readPage(Instant now) {
@@ -88,10 +85,9 @@ final class HistoryVisit {
             return null;
         }));
         if (count.isComplete()) {
-            database.inTransactionByIndex(connection -> {
+            database.runByIndex(connection -> {
                 History.savePeak(connection, space.number(), count.peak(), now);
                 HistoryQueue.save(connection, space.number(), count);
-                return null;
             });
         }
     }

@@ -87,7 +87,7 @@ public final class TextIndex {
 
     /** Saves results of one space and updates its queue, in one transaction. */
     public void save(int space, List<Result> results) {
-        database.inTransactionByIndex(connection -> {
+        database.runByIndex(connection -> {
             if (Sql.exists(connection, LOCK_SPACE, space)) {
                 long added = 0;
                 for (Result result : results) {
@@ -96,7 +96,6 @@ public final class TextIndex {
                 Sql.run(connection, COUNT_BYTES, added, space);
                 updateQueue(connection, space, results);
             }
-            return null;
         });
     }
 

@@ -92,7 +92,7 @@ public final class TextSpacesJob implements Job {
         if (!next.get().hasWork()) {
             return Duration.ZERO;
         }
-        database.inTransactionByIndex(connection -> {
+        database.runByIndex(connection -> {
             long queuedUpTo = Sql.first(connection, CREATE_AND_LOCK, row -> row.getLong(1), space).orElseThrow();
             Fold.lock(connection, space);  // so each change is either in search_name, or a later fold queues it
             if (next.get().hasText()) {
@@ -100,7 +100,6 @@ public final class TextSpacesJob implements Job {
             } else {
                 deleteBatch(connection, space);
             }
-            return null;
         });
         return PAUSE;
     }

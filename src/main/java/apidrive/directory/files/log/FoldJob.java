@@ -42,11 +42,10 @@ public final class FoldJob implements Job {
     @Override
     public Duration step(Instant now) {
         int after = last;
-        database.inTransactionByIndex(connection -> {
+        database.runByIndex(connection -> {
             // Set before the fold, so that a space whose fold fails holds up no other.
             last = Sql.first(connection, NEXT, row -> row.getInt(1), after, after).orElseThrow();
             hasMore |= last != 0 && leavesMore(connection, last);
-            return null;
         });
         if (last != 0) {
             return Duration.ZERO;

@@ -89,10 +89,7 @@ public final class ReadLog implements Job, AutoCloseable {
         synchronized (writing) {
             for (int left = queued(); left > 0 && hasRoom.getAsBoolean(); left -= BATCH) {
                 List<Row> batch = first(BATCH);
-                database.inTransactionByIndex(connection -> {
-                    ReadTable.add(connection, batch);
-                    return null;
-                });
+                database.runByIndex(connection -> ReadTable.add(connection, batch));
                 remove(batch.size());
             }
         }

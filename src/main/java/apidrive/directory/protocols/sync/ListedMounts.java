@@ -7,6 +7,7 @@ import java.util.UUID;
 
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
+import com.google.common.collect.ImmutableMap;
 
 /**
  * Lets a desktop app delete a mount only if no other client has changed anything in it since that app last listed it.
@@ -56,12 +57,7 @@ record ListedMounts(Database database, UUID credential) {
 
     /** Returns the tags that the app has last got, by the ids of the mounts. */
     Map<Long, Long> tags() {
-        Map<Long, Long> tags = new HashMap<>();
-        database.autocommit(connection -> {
-            Sql.each(connection, TAGS, row -> tags.put(row.getLong(1), row.getLong(2)), credential);
-            return null;
-        });
-        return tags;
+        return ImmutableMap.copyOf(database.rows(TAGS, row -> Map.entry(row.getLong(1), row.getLong(2)), credential));
     }
 
     /** Records that the app gets these mounts of its person. Returns the tags of those that it may delete, by id. */
