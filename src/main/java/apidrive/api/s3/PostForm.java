@@ -88,9 +88,8 @@ record PostForm(Map<String, String> fields, S3Request request) {
         }
         return switch (fields.getOrDefault("success_action_status", "")) {
             case "200" -> ofPut;
-            case "201" -> ofPut.status(SC_CREATED).body(XmlElement.MEDIA_TYPE, (XmlElement.DECLARATION
-                    + XmlElement.of("PostResponse").add("Bucket", request.bucket()).add("Key", request.key())
-                            .add("ETag", tag).toXml()).getBytes(UTF_8));
+            case "201" -> ofPut.status(SC_CREATED).body(XmlElement.MEDIA_TYPE, XmlElement.of("PostResponse")
+                    .add("Bucket", request.bucket()).add("Key", request.key()).add("ETag", tag).toDocument());
             default -> ofPut.status(SC_NO_CONTENT);
         };
     }

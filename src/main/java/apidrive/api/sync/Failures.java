@@ -2,7 +2,6 @@ package apidrive.api.sync;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 import static apidrive.common.problem.Problem.UNAUTHENTICATED;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import apidrive.api.sync.ocs.Ocs;
 import apidrive.common.problem.Problem;
@@ -40,8 +39,7 @@ final class Failures {
         XmlElement error = XmlElement.of("d:error").withAttribute("xmlns:d", "DAV:")
                 .withAttribute("xmlns:s", "http://sabredav.org/ns")
                 .add("s:exception", problem.text("title")).add("s:message", message);
-        return answer.body(XmlElement.MEDIA_TYPE + Answer.CHARSET,
-                (XmlElement.DECLARATION + error.toXml()).getBytes(UTF_8));
+        return answer.body(XmlElement.MEDIA_TYPE + Answer.CHARSET, error.toDocument());
     }
 
     /**

@@ -165,6 +165,11 @@ public final class XmlElement {
         return write(new StringBuilder(), _ -> "\uFFFD").toString();
     }
 
+    /** Returns {@link #toXml} as a whole document in UTF-8. */
+    public byte[] toDocument() {
+        return (DECLARATION + toXml()).getBytes(UTF_8);
+    }
+
     /** Returns XML as Amazon writes it: an invalid character becomes a reference such as {@code &#1;}. */
     public String toXmlWithReferences() {
         return write(new StringBuilder(), invalid -> "&#" + invalid + ";").toString();

@@ -1,7 +1,5 @@
 package apidrive.api.s3.convert;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.UncheckedIOException;
 import java.util.HexFormat;
 import java.util.List;
@@ -74,8 +72,8 @@ public final class ErrorAnswers {
         more.forEach(error::add);
         XmlElement root =
                 isSts ? XmlElement.of("ErrorResponse").withAttribute("xmlns", S3Xml.STS_NAMESPACE).add(error) : error;
-        return Answer.of(status).with(REQUEST_ID, id).body(XmlElement.MEDIA_TYPE,
-                (XmlElement.DECLARATION + root.add("RequestId", id).toXml()).getBytes(UTF_8));
+        return Answer.of(status).with(REQUEST_ID, id)
+                .body(XmlElement.MEDIA_TYPE, root.add("RequestId", id).toDocument());
     }
 
     /** Returns S3's code for a problem. */

@@ -54,8 +54,7 @@ public record SecurityTokenService(TemporaryKeys keys, AccessKeys.Key signer, St
         };
         XmlElement response = XmlElement.of(action + "Response").withAttribute("xmlns", S3Xml.STS_NAMESPACE)
                 .add(result).add(XmlElement.of("ResponseMetadata").add("RequestId", ErrorAnswers.newRequestId()));
-        return Answer.of(SC_OK).with("Cache-Control", "no-store")
-                .body(XmlElement.MEDIA_TYPE, (XmlElement.DECLARATION + response.toXml()).getBytes(UTF_8));
+        return Answer.of(SC_OK).with("Cache-Control", "no-store").body(XmlElement.MEDIA_TYPE, response.toDocument());
     }
 
     private XmlElement assumeRole(RequestHead head, Map<String, String> parameters) {

@@ -1,7 +1,6 @@
 package apidrive.api.sync.files;
 
 import static apidrive.common.problem.Problem.FILE_LOCKED;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -51,8 +50,7 @@ public record AppLocks(Locks locks) implements PropertySource {
         PropertyNames.PREFIXES.forEach((namespace, prefix) -> state.withAttribute("xmlns:" + prefix, namespace));
         properties(request).forEach((name, property) -> property.of(file).ifPresent(value -> state.add(name, value)));
         state.add("d:getetag", FileProperties.entityTag(file, request.tree()).replace("\"", ""));  // stored as it is
-        return Answer.of(status).body(XmlElement.MEDIA_TYPE + Answer.CHARSET,
-                (XmlElement.DECLARATION + state.toXml()).getBytes(UTF_8));
+        return Answer.of(status).body(XmlElement.MEDIA_TYPE + Answer.CHARSET, state.toDocument());
     }
 
     private int change(TreeRequest request, DavRequest dav) {

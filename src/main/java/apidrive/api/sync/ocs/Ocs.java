@@ -1,7 +1,5 @@
 package apidrive.api.sync.ocs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,8 +47,7 @@ public final class Ocs {
             return answer.body(Format.JSON_TYPE + Answer.CHARSET,
                     Format.JSON.encode(new Document().with("ocs", content)));
         }
-        return answer.body(XmlElement.MEDIA_TYPE + Answer.CHARSET,
-                (XmlElement.DECLARATION + element("ocs", content).toXml()).getBytes(UTF_8));
+        return answer.body(XmlElement.MEDIA_TYPE + Answer.CHARSET, element("ocs", content).toDocument());
     }
 
     private static boolean wantsJson(HttpServletRequest http) {
