@@ -21,15 +21,7 @@ import jakarta.ws.rs.core.Context;
 /** The {@link AcceptedBuckets} of the caller's account. Every route needs a session. */
 @Path("/api/drive/account/accepted-buckets")
 @Produces(Format.JSON_TYPE)
-public final class AcceptedBucketResource {
-    private final Authenticator authenticator;
-    private final AcceptedBuckets buckets;
-
-    public AcceptedBucketResource(Authenticator authenticator, AcceptedBuckets buckets) {
-        this.authenticator = authenticator;
-        this.buckets = buckets;
-    }
-
+public record AcceptedBucketResource(Authenticator authenticator, AcceptedBuckets buckets) {
     @GET
     public List<Document> list(@Context HttpServletRequest request) {
         return buckets.list(account(request)).stream()

@@ -37,24 +37,8 @@ import jakarta.ws.rs.core.Context;
 /** The caller's own account: its spaces, password and sessions. */
 @Path("/api/drive/account")
 @Produces(Format.JSON_TYPE)
-public final class AccountResource {
-    private final Authenticator authenticator;
-    private final Accounts accounts;
-    private final Passwords passwords;
-    private final Sessions sessions;
-    private final Spaces spaces;
-    private final NodeConfig.Protocols protocols;
-
-    public AccountResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
-            Spaces spaces, NodeConfig.Protocols protocols) {
-        this.authenticator = authenticator;
-        this.accounts = accounts;
-        this.passwords = passwords;
-        this.sessions = sessions;
-        this.spaces = spaces;
-        this.protocols = protocols;
-    }
-
+public record AccountResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
+        Spaces spaces, NodeConfig.Protocols protocols) {
     @GET
     public Document account(@Context HttpServletRequest request) {
         Identity identity = authenticator.require(request);

@@ -34,22 +34,8 @@ import jakarta.ws.rs.core.Context;
 /** The tokens, app passwords and access keys of the caller's account. Every route needs a session. */
 @Path("/api/drive/account/credentials")
 @Produces(Format.JSON_TYPE)
-public final class CredentialResource {
-    private final Authenticator authenticator;
-    private final Credentials credentials;
-    private final AccessKeys accessKeys;
-    private final CredentialLimits limits;
-    private final InstantSource clock;
-
-    public CredentialResource(Authenticator authenticator, Credentials credentials, AccessKeys accessKeys,
-            CredentialLimits limits, InstantSource clock) {
-        this.authenticator = authenticator;
-        this.credentials = credentials;
-        this.accessKeys = accessKeys;
-        this.limits = limits;
-        this.clock = clock;
-    }
-
+public record CredentialResource(Authenticator authenticator, Credentials credentials, AccessKeys accessKeys,
+        CredentialLimits limits, InstantSource clock) {
     @GET
     public List<Document> list(@Context HttpServletRequest request) {
         Identity identity = authenticator.requireSession(request);

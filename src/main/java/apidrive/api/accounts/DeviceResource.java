@@ -23,17 +23,7 @@ import jakarta.ws.rs.core.Context;
  */
 @Path("/api/drive/account/devices")
 @Produces(Format.JSON_TYPE)
-public final class DeviceResource {
-    private final Authenticator authenticator;
-    private final Devices devices;
-    private final Clients clients;
-
-    public DeviceResource(Authenticator authenticator, Devices devices, Clients clients) {
-        this.authenticator = authenticator;
-        this.devices = devices;
-        this.clients = clients;
-    }
-
+public record DeviceResource(Authenticator authenticator, Devices devices, Clients clients) {
     /** Returns which device asks for access. The request is in the body to keep it out of logs. */
     @POST
     @Path("check")

@@ -26,18 +26,8 @@ import jakarta.ws.rs.core.Context;
 /** The keys of encrypted spaces, in envelopes that only clients can open. */
 @Path("/api/drive/encryption")
 @Produces(Format.JSON_TYPE)
-public final class EncryptionResource {
+public record EncryptionResource(Authenticator authenticator, AccountKeys keys, EncryptedSpaces spaces) {
     private static final int MAX_ENVELOPE_BYTES = 512;  // version 1 needs 158
-
-    private final Authenticator authenticator;
-    private final AccountKeys keys;
-    private final EncryptedSpaces spaces;
-
-    public EncryptionResource(Authenticator authenticator, AccountKeys keys, EncryptedSpaces spaces) {
-        this.authenticator = authenticator;
-        this.keys = keys;
-        this.spaces = spaces;
-    }
 
     /** A limited credential gets no envelopes, against which its holder could try passwords. */
     @GET

@@ -24,15 +24,7 @@ import jakarta.ws.rs.core.StreamingOutput;
 /** The members of the caller's groups. Changes need a session: a stolen token could otherwise let its thief in. */
 @Path("/api/drive/groups/{name}/members")
 @Produces(Format.JSON_TYPE)
-public final class GroupResource {
-    private final Authenticator authenticator;
-    private final Members members;
-
-    public GroupResource(Authenticator authenticator, Members members) {
-        this.authenticator = authenticator;
-        this.members = members;
-    }
-
+public record GroupResource(Authenticator authenticator, Members members) {
     @GET
     public StreamingOutput list(@PathParam("name") String group, @Context HttpServletRequest request) {
         Stream<Document> all = members.of(group, authenticator.requireAccountOrAdministrator(request).actor())

@@ -29,22 +29,8 @@ import jakarta.ws.rs.core.Context;
 /** What is new for the caller, and which of that it wants by e-mail. */
 @Path("/api/drive/account")
 @Produces(Format.JSON_TYPE)
-public final class NewsResource {
-    private final Authenticator authenticator;
-    private final Notifications notifications;
-    private final Alerts alerts;
-    private final Accounts accounts;
-    private final Mailer mailer;
-
-    public NewsResource(Authenticator authenticator, Notifications notifications, Alerts alerts, Accounts accounts,
-            Mailer mailer) {
-        this.authenticator = authenticator;
-        this.notifications = notifications;
-        this.alerts = alerts;
-        this.accounts = accounts;
-        this.mailer = mailer;
-    }
-
+public record NewsResource(Authenticator authenticator, Notifications notifications, Alerts alerts, Accounts accounts,
+        Mailer mailer) {
     @GET
     @Path("news")
     public Document news(@Context HttpServletRequest request) {

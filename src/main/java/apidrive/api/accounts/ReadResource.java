@@ -23,18 +23,8 @@ import jakarta.ws.rs.core.Context;
 /** Shows people what their own devices and keys have read, and what was read through their links. */
 @Path("/api/drive/reads")
 @Produces(Format.JSON_TYPE)
-public final class ReadResource {
+public record ReadResource(Authenticator authenticator, ReadSearch reads, Shares shares) {
     private static final PageLimit PAGE = PageLimit.ofAnswer(100);
-
-    private final Authenticator authenticator;
-    private final ReadSearch reads;
-    private final Shares shares;
-
-    public ReadResource(Authenticator authenticator, ReadSearch reads, Shares shares) {
-        this.authenticator = authenticator;
-        this.reads = reads;
-        this.shares = shares;
-    }
 
     /** Lists the account's credentials and sessions that have read files, also those that have ended. */
     @GET

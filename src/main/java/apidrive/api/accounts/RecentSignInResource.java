@@ -22,17 +22,7 @@ import jakarta.ws.rs.core.Context;
 /** Lets a person who is signed in prove again who they are, for the steps that need a {@link RecentSignIn}. */
 @Path("/api/drive/account/recent-sign-in")
 @Produces(Format.JSON_TYPE)
-public final class RecentSignInResource {
-    private final Authenticator authenticator;
-    private final Passwords passwords;
-    private final RecentSignIn recent;
-
-    public RecentSignInResource(Authenticator authenticator, Passwords passwords, RecentSignIn recent) {
-        this.authenticator = authenticator;
-        this.passwords = passwords;
-        this.recent = recent;
-    }
-
+public record RecentSignInResource(Authenticator authenticator, Passwords passwords, RecentSignIn recent) {
     /** Throws SIGN_IN_AGAIN as such a step would. A page asks before it begins a step that it cannot repeat. */
     @GET
     public void check(@Context HttpServletRequest request) {

@@ -28,17 +28,7 @@ import jakarta.ws.rs.core.UriInfo;
 /** What an account or a credential has made. Needs the session of that account, or an administrator. */
 @Path("/api/drive/review")
 @Produces(Format.JSON_TYPE)
-public final class ReviewResource {
-    private final Authenticator authenticator;
-    private final Reviews reviews;
-    private final Shares shares;
-
-    public ReviewResource(Authenticator authenticator, Reviews reviews, Shares shares) {
-        this.authenticator = authenticator;
-        this.reviews = reviews;
-        this.shares = shares;
-    }
-
+public record ReviewResource(Authenticator authenticator, Reviews reviews, Shares shares) {
     @GET
     public Document page(@Context UriInfo url, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request);

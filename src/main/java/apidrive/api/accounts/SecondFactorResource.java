@@ -23,26 +23,15 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** The second factor of the caller's account. These routes also admit a session that must first set one up. */
+/**
+ * The second factor of the caller's account. These routes also admit a session that must first set one up.
+ *
+ * @param url authenticator apps show its host with the code
+ */
 @Path("/api/drive/account/second-factor")
 @Produces(Format.JSON_TYPE)
-public final class SecondFactorResource {
-    private final Authenticator authenticator;
-    private final Sessions sessions;
-    private final Passwords passwords;
-    private final SecondFactors factors;
-    private final URI url;
-
-    /** Authenticator apps show the host of {@code url} with the code. */
-    public SecondFactorResource(Authenticator authenticator, Sessions sessions, Passwords passwords,
-            SecondFactors factors, URI url) {
-        this.authenticator = authenticator;
-        this.sessions = sessions;
-        this.passwords = passwords;
-        this.factors = factors;
-        this.url = url;
-    }
-
+public record SecondFactorResource(Authenticator authenticator, Sessions sessions, Passwords passwords,
+        SecondFactors factors, URI url) {
     @GET
     public Document status(@Context HttpServletRequest request) {
         Identity identity = identity(request);

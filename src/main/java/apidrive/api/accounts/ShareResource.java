@@ -46,35 +46,16 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 
-/** Shares files and folders by link, or with an account, a group, an address or everybody. */
+/**
+ * Shares files and folders by link, or with an account, a group, an address or everybody.
+ *
+ * @param url links begin with it
+ */
 @Path("/api/drive")
 @Produces(Format.JSON_TYPE)
-public final class ShareResource {
+public record ShareResource(Authenticator authenticator, Shares shares, ShareUpdates updates, LinkOwners owners,
+        Recipients recipients, Policies policies, LinkMail mail, URI url, InstantSource clock) {
     private static final String LINK = "link";
-
-    private final Authenticator authenticator;
-    private final Shares shares;
-    private final ShareUpdates updates;
-    private final LinkOwners owners;
-    private final Recipients recipients;
-    private final Policies policies;
-    private final LinkMail mail;
-    private final URI url;
-    private final InstantSource clock;
-
-    /** Links begin with {@code url}. */
-    public ShareResource(Authenticator authenticator, Shares shares, ShareUpdates updates, LinkOwners owners,
-            Recipients recipients, Policies policies, LinkMail mail, URI url, InstantSource clock) {
-        this.authenticator = authenticator;
-        this.shares = shares;
-        this.updates = updates;
-        this.owners = owners;
-        this.recipients = recipients;
-        this.policies = policies;
-        this.mail = mail;
-        this.url = url;
-        this.clock = clock;
-    }
 
     @POST
     @Path("shares")

@@ -41,28 +41,8 @@ import jakarta.ws.rs.core.Response;
 /** Signs browsers and programs in and out. */
 @Path("/api/drive")
 @Produces(Format.JSON_TYPE)
-public final class SignInResource {
-    private final Authenticator authenticator;
-    private final Accounts accounts;
-    private final Passwords passwords;
-    private final Sessions sessions;
-    private final Credentials credentials;
-    private final AccessTokens jwts;
-    private final PasswordMail mail;
-    private final KnownBrowsers browsers;
-
-    public SignInResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
-            Credentials credentials, AccessTokens jwts, PasswordMail mail, KnownBrowsers browsers) {
-        this.authenticator = authenticator;
-        this.accounts = accounts;
-        this.passwords = passwords;
-        this.sessions = sessions;
-        this.credentials = credentials;
-        this.jwts = jwts;
-        this.mail = mail;
-        this.browsers = browsers;
-    }
-
+public record SignInResource(Authenticator authenticator, Accounts accounts, Passwords passwords, Sessions sessions,
+        Credentials credentials, AccessTokens jwts, PasswordMail mail, KnownBrowsers browsers) {
     /** Returns who is signed in, and what clients may do without signing in. */
     @GET
     @Path("session")

@@ -25,17 +25,7 @@ import jakarta.ws.rs.core.StreamingOutput;
 /** The unfinished multipart uploads of S3 and of sync apps in the spaces of the caller and its groups. */
 @Path("/api/drive/account/uploads")
 @Produces(Format.JSON_TYPE)
-public final class UnfinishedUploadResource {
-    private final Authenticator authenticator;
-    private final Multiparts uploads;
-    private final Spaces spaces;
-
-    public UnfinishedUploadResource(Authenticator authenticator, Multiparts uploads, Spaces spaces) {
-        this.authenticator = authenticator;
-        this.uploads = uploads;
-        this.spaces = spaces;
-    }
-
+public record UnfinishedUploadResource(Authenticator authenticator, Multiparts uploads, Spaces spaces) {
     @GET
     public StreamingOutput list(@Context HttpServletRequest request) {
         Caller caller = authenticator.requireCaller(request);

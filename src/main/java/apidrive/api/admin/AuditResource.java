@@ -14,13 +14,7 @@ import jakarta.ws.rs.QueryParam;
 /** Lists the audit log. */
 @Path("/api/admin/audit")
 @Produces(Format.JSON_TYPE)
-public final class AuditResource {
-    private final Audit audit;
-
-    public AuditResource(Audit audit) {
-        this.audit = audit;
-    }
-
+public record AuditResource(Audit audit) {
     /** Returns at most {@code limit} rows (1 to 1,000) with a number below {@code before}, newest first. */
     @GET
     public List<Document> page(@QueryParam("before") @DefaultValue("9223372036854775807") String before,

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /** Serves the metric samples of the last hour, and streams new ones. */
 @Path("/api/admin")
-public final class HistoryResource {
+public record HistoryResource(MetricHistory history) {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryResource.class);
     private static final Duration MAX_DURATION = Duration.ofMinutes(5);  // then the browser must authenticate again
     private static final Duration HEARTBEAT = Duration.ofSeconds(15);
@@ -35,16 +35,10 @@ public final class HistoryResource {
     /** The header that turns off response buffering in nginx. */
     private static final String UNBUFFERED = "X-Accel-Buffering";
 
-    private final MetricHistory history;
-
-    public HistoryResource(MetricHistory history) {
-        this.history = history;
-    }
-
     @GET
     @Path("history")
     @Produces(Format.JSON_TYPE)
-    public List<Document> history() {
+    public List<Document> list() {
         return history.all().stream().map(HistoryResource::describe).toList();
     }
 

@@ -25,26 +25,15 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** Lists and triggers the background jobs of this WAR. */
+/**
+ * Lists and triggers the background jobs of this WAR.
+ *
+ * @param urls returns the URL of a node
+ */
 @Path("/api/admin/jobs")
 @Produces(Format.JSON_TYPE)
-public final class JobResource {
-    private final JobRunner jobs;
-    private final DirectoryConnection directory;
-    private final JobLock lock;
-    private final Function<NodeId, String> urls;
-    private final Audit audit;
-
-    /** {@code urls} returns the URL of a node. */
-    public JobResource(JobRunner jobs, DirectoryConnection directory, JobLock lock, Function<NodeId, String> urls,
-            Audit audit) {
-        this.directory = directory;
-        this.lock = lock;
-        this.urls = urls;
-        this.jobs = jobs;
-        this.audit = audit;
-    }
-
+public record JobResource(JobRunner jobs, DirectoryConnection directory, JobLock lock, Function<NodeId, String> urls,
+        Audit audit) {
     @GET
     public List<Document> list() {
         return jobs.statuses().stream().map(job -> new Document().with("Name", job.name())

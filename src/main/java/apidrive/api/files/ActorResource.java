@@ -19,15 +19,7 @@ import jakarta.ws.rs.core.Context;
 /** Tells which devices, keys and links a caller can undo, and when and where an actor has changed files. */
 @Path("/api/drive/actors")
 @Produces(Format.JSON_TYPE)
-public final class ActorResource {
-    private final Authenticator authenticator;
-    private final Actors actors;
-
-    public ActorResource(Authenticator authenticator, Actors actors) {
-        this.authenticator = authenticator;
-        this.actors = actors;
-    }
-
+public record ActorResource(Authenticator authenticator, Actors actors) {
     @GET
     public Document list(@Context HttpServletRequest request) {
         return new Document().with("Actors", actors.recent(authenticator.requireAccountOrAdministrator(request))

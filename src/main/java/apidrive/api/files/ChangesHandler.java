@@ -30,18 +30,10 @@ import jakarta.servlet.http.HttpServletRequest;
  * Serves the changes of a space, and lets a client wait for the next one. A waiting request has a thread but no
  * connection to the database. It asks the directory at short intervals, and so finds the changes of all nodes.
  */
-public final class ChangesHandler implements Handler {
+public record ChangesHandler(ChangeFeed feed, Authenticator authenticator) implements Handler {
     private static final String PATH = "/api/drive/changes";
     private static final int MAX_WAIT_SECONDS = 30;  // proxies usually give up after a minute
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
-
-    private final ChangeFeed feed;
-    private final Authenticator authenticator;
-
-    public ChangesHandler(ChangeFeed feed, Authenticator authenticator) {
-        this.feed = feed;
-        this.authenticator = authenticator;
-    }
 
     @Override
     public Map<String, Set<String>> methods() {

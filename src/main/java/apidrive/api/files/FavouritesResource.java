@@ -22,15 +22,7 @@ import jakarta.ws.rs.core.Context;
 /** Lists, adds and removes the favourites of an account. */
 @Path("/api/drive/favourites")
 @Produces(Format.JSON_TYPE)
-public final class FavouritesResource {
-    private final Authenticator authenticator;
-    private final Favourites favourites;
-
-    public FavouritesResource(Authenticator authenticator, Favourites favourites) {
-        this.authenticator = authenticator;
-        this.favourites = favourites;
-    }
-
+public record FavouritesResource(Authenticator authenticator, Favourites favourites) {
     @GET
     public Document list(@QueryParam("after") @DefaultValue("0") String after, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccount(request);

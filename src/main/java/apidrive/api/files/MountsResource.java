@@ -37,16 +37,8 @@ import jakarta.ws.rs.core.Context;
 /** Lists, moves and declines the groups and shares in the tree of an account. */
 @Path("/api/drive/mounts")
 @Produces(Format.JSON_TYPE)
-public final class MountsResource {
+public record MountsResource(Authenticator authenticator, Database database) {
     private static final int PAGE = 200;  // mounts; each has two paths of up to 4 KiB
-
-    private final Authenticator authenticator;
-    private final Database database;
-
-    public MountsResource(Authenticator authenticator, Database database) {
-        this.authenticator = authenticator;
-        this.database = database;
-    }
 
     @GET
     public Document list(@QueryParam("after") @DefaultValue("0") String after, @Context HttpServletRequest request)

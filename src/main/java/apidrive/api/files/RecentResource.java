@@ -18,17 +18,7 @@ import jakarta.ws.rs.core.Context;
 /** Lists the files that were changed or deleted last in the spaces and shares of an account. */
 @Path("/api/drive/recent")
 @Produces(Format.JSON_TYPE)
-public final class RecentResource {
-    private final Authenticator authenticator;
-    private final RecentFiles files;
-    private final RecentDeletions deletions;
-
-    public RecentResource(Authenticator authenticator, RecentFiles files, RecentDeletions deletions) {
-        this.authenticator = authenticator;
-        this.files = files;
-        this.deletions = deletions;
-    }
-
+public record RecentResource(Authenticator authenticator, RecentFiles files, RecentDeletions deletions) {
     @GET
     public Document list(@Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request);

@@ -16,14 +16,8 @@ import apidrive.http.Bodies;
 import apidrive.http.Fields;
 
 /** Serves the requests with the parameters {@code restrict} and {@code unrestrict}. */
-public final class RestrictRoutes {
+public record RestrictRoutes(RestrictedFolders folders) {
     private static final int MAX_BODY_BYTES = 64 << 10;  // several thousand names
-
-    private final RestrictedFolders folders;
-
-    public RestrictRoutes(RestrictedFolders folders) {
-        this.folders = folders;
-    }
 
     Answer restrict(FileRequest request, Drive drive) throws IOException {
         request.allowOnly("restrict");

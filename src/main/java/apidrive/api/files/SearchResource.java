@@ -34,7 +34,7 @@ import jakarta.ws.rs.core.UriInfo;
 /** Finds files and folders by name and by contents. */
 @Path("/api/drive/search")
 @Produces(Format.JSON_TYPE)
-public final class SearchResource {
+public record SearchResource(Authenticator authenticator, Search search, Recipients people) {
     private static final long DEFAULT_LIMIT = 50;
     private static final long MAX_LIMIT = 1_000;
 
@@ -51,16 +51,6 @@ public final class SearchResource {
         Optional<Long> number(String name, long max) {
             return text(name).map(value -> Fields.count(name, value, max));
         }
-    }
-
-    private final Authenticator authenticator;
-    private final Search search;
-    private final Recipients people;
-
-    public SearchResource(Authenticator authenticator, Search search, Recipients people) {
-        this.authenticator = authenticator;
-        this.search = search;
-        this.people = people;
     }
 
     @GET

@@ -16,20 +16,8 @@ import jakarta.ws.rs.core.Response;
 /** The routes for monitoring: liveness, readiness and metrics. */
 @Path("/")
 @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
-public final class HealthResource {
-    private final Readiness readiness;
-    private final DirectoryConnection directory;
-    private final Disk disk;
-    private final PrometheusMeterRegistry metrics;
-
-    public HealthResource(Readiness readiness, DirectoryConnection directory, Disk disk,
-            PrometheusMeterRegistry metrics) {
-        this.readiness = readiness;
-        this.directory = directory;
-        this.disk = disk;
-        this.metrics = metrics;
-    }
-
+public record HealthResource(Readiness readiness, DirectoryConnection directory, Disk disk,
+        PrometheusMeterRegistry metrics) {
     @GET
     @Path("health/live")
     public Document live() {
@@ -59,7 +47,7 @@ public final class HealthResource {
     @GET
     @Path("metrics")
     @Produces("text/plain; version=0.0.4; charset=utf-8")
-    public String metrics() {
+    public String scrape() {
         return metrics.scrape();
     }
 }

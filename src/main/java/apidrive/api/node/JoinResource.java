@@ -14,23 +14,17 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** Gives a new node the keys of the drive for its join token. */
+/**
+ * Gives a new node the keys of the drive for its join token.
+ *
+ * @param tokens    throws if this node has none
+ * @param addresses returns the address of a request's client
+ */
 @Path(JoinResource.PATH)
 @Produces(Format.JSON_TYPE)
-public final class JoinResource {
+public record JoinResource(Supplier<JoinTokens> tokens, Supplier<DirectorySigner> directory,
+        Function<HttpServletRequest, String> addresses) {
     public static final String PATH = "/api/drive/join";
-
-    private final Supplier<JoinTokens> tokens;
-    private final Supplier<DirectorySigner> directory;
-    private final Function<HttpServletRequest, String> addresses;
-
-    /** {@code tokens} throws if this node has none; {@code addresses} returns the address of a request's client. */
-    public JoinResource(Supplier<JoinTokens> tokens, Supplier<DirectorySigner> directory,
-            Function<HttpServletRequest, String> addresses) {
-        this.tokens = tokens;
-        this.directory = directory;
-        this.addresses = addresses;
-    }
 
     @POST
     public Document redeem(Document body, @Context HttpServletRequest request) {

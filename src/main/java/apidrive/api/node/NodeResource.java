@@ -25,21 +25,9 @@ import jakarta.ws.rs.core.Response;
 /** Reports this node's capacity, load and API description. */
 @Path("/api/drive")
 @Produces({Format.JSON_TYPE, Format.TEXT_JSON_TYPE, Format.BSON_TYPE})
-public final class NodeResource {
+public record NodeResource(ChunkService chunks, NodeLoad load, RequestMetrics requestMetrics, MeterRegistry metrics) {
     /** Identifies a node; {@code version} is the build version. */
     public record Identity(NodeId id, URI url, String zone, String version) {
-    }
-
-    private final ChunkService chunks;
-    private final NodeLoad load;
-    private final RequestMetrics requestMetrics;
-    private final MeterRegistry metrics;
-
-    public NodeResource(ChunkService chunks, NodeLoad load, RequestMetrics requestMetrics, MeterRegistry metrics) {
-        this.chunks = chunks;
-        this.load = load;
-        this.requestMetrics = requestMetrics;
-        this.metrics = metrics;
     }
 
     @GET
@@ -52,7 +40,7 @@ public final class NodeResource {
 
     @GET
     @Path("load")
-    public Document load() {
+    public Document describeLoad() {
         return new Document().with("InFlight", requestMetrics.inFlight()).with("Queue", chunks.waiting())
                 .with("StoreMs", latencies("apidrive.store")).with("RetrieveMs", latencies("apidrive.retrieve"))
                 .with("Score", load.score());

@@ -18,15 +18,7 @@ import jakarta.ws.rs.core.Context;
 @Path("/api/drive/sign-on/program")
 @Produces(Format.JSON_TYPE)
 @Consumes(Format.JSON_TYPE)
-public final class ProgramSignInResource {
-    private final Authenticator authenticator;
-    private final ProgramSignIns signIns;
-
-    public ProgramSignInResource(Authenticator authenticator, ProgramSignIns signIns) {
-        this.authenticator = authenticator;
-        this.signIns = signIns;
-    }
-
+public record ProgramSignInResource(Authenticator authenticator, ProgramSignIns signIns) {
     @POST
     public Document start(Document body, @Context HttpServletRequest request) {
         ProgramSignIns.Started started = signIns.start(

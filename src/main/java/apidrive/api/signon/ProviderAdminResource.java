@@ -33,20 +33,9 @@ import jakarta.ws.rs.core.StreamingOutput;
 /** The rules, people and groups of both kinds of provider. Each change needs a recent sign-in. */
 @Path("/api/admin/providers")
 @Produces(Format.JSON_TYPE)
-public final class ProviderAdminResource {
+public record ProviderAdminResource(Providers providers, SignInRules rules, ProviderLinks links,
+        ProviderGroups groups) {
     private static final int MAX_PAUSE_DAYS = 3_650;
-
-    private final Providers providers;
-    private final SignInRules rules;
-    private final ProviderLinks links;
-    private final ProviderGroups groups;
-
-    public ProviderAdminResource(Providers providers, SignInRules rules, ProviderLinks links, ProviderGroups groups) {
-        this.providers = providers;
-        this.rules = rules;
-        this.links = links;
-        this.groups = groups;
-    }
 
     @GET
     public Document list() {

@@ -29,17 +29,7 @@ import jakarta.ws.rs.core.Context;
 /** Adds S3 buckets and WebDAV servers as stores. No cloud is called before the caller's right has been checked. */
 @Path("/api/drive/storage/clouds")
 @Produces(Format.JSON_TYPE)
-public final class CloudResource {
-    private final Authenticator authenticator;
-    private final Stores stores;
-    private final Clouds clouds;
-
-    public CloudResource(Authenticator authenticator, Stores stores, Clouds clouds) {
-        this.authenticator = authenticator;
-        this.stores = stores;
-        this.clouds = clouds;
-    }
-
+public record CloudResource(Authenticator authenticator, Stores stores, Clouds clouds) {
     /** Adds a store after a test piece has been written, read and deleted. */
     @POST
     @Consumes(Format.JSON_TYPE)

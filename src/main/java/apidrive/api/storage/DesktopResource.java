@@ -30,26 +30,15 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** Registers desktop members. The answer has the member's secret GUID, of which the node stores only a hash. */
+/**
+ * Registers desktop members. The answer has the member's secret GUID, of which the node stores only a hash.
+ *
+ * @param fingerprint that of the certificate which all full nodes show to members
+ */
 @Path("/api/drive/storage/members")
 @Produces(Format.JSON_TYPE)
-public final class DesktopResource {
-    private final Authenticator authenticator;
-    private final Stores stores;
-    private final DesktopConfig config;
-    private final DesktopNodes nodes;
-    private final Supplier<Digest> fingerprint;
-
-    /** {@code fingerprint} is that of the certificate which all full nodes show to members. */
-    public DesktopResource(Authenticator authenticator, Stores stores, DesktopConfig config,
-            DesktopNodes nodes, Supplier<Digest> fingerprint) {
-        this.authenticator = authenticator;
-        this.stores = stores;
-        this.config = config;
-        this.nodes = nodes;
-        this.fingerprint = fingerprint;
-    }
-
+public record DesktopResource(Authenticator authenticator, Stores stores, DesktopConfig config, DesktopNodes nodes,
+        Supplier<Digest> fingerprint) {
     /** Says whether a server has a port for the command {@code apidrive member}. */
     @GET
     public Document port(@Context HttpServletRequest request) {

@@ -25,20 +25,8 @@ import jakarta.ws.rs.core.Context;
 /** The object store of the drive, which keeps the large files of all private spaces. Only for administrators. */
 @Path("/api/drive/storage/object-store")
 @Produces(Format.JSON_TYPE)
-public final class ObjectStoreResource {
-    private final Authenticator authenticator;
-    private final Stores stores;
-    private final ObjectStoreSums sums;
-    private final ObjectStoreSetup setup;
-
-    public ObjectStoreResource(Authenticator authenticator, Stores stores, ObjectStoreSums sums,
-            ObjectStoreSetup setup) {
-        this.authenticator = authenticator;
-        this.stores = stores;
-        this.sums = sums;
-        this.setup = setup;
-    }
-
+public record ObjectStoreResource(Authenticator authenticator, Stores stores, ObjectStoreSums sums,
+        ObjectStoreSetup setup) {
     @GET
     public Document status(@Context HttpServletRequest request) {
         return status(authenticator.requireCaller(request));

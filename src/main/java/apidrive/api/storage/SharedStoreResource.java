@@ -25,17 +25,7 @@ import jakarta.ws.rs.core.Context;
 /** The stores that all spaces may use. Only administrators manage them. */
 @Path("/api/drive/storage/shared")
 @Produces(Format.JSON_TYPE)
-public final class SharedStoreResource {
-    private final Authenticator authenticator;
-    private final Stores stores;
-    private final StoreVerification verification;
-
-    public SharedStoreResource(Authenticator authenticator, Stores stores, StoreVerification verification) {
-        this.authenticator = authenticator;
-        this.stores = stores;
-        this.verification = verification;
-    }
-
+public record SharedStoreResource(Authenticator authenticator, Stores stores, StoreVerification verification) {
     @GET
     public List<Document> list(@Context HttpServletRequest request) {
         Caller caller = authenticator.requireCaller(request);

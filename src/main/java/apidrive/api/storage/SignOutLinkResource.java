@@ -18,15 +18,7 @@ import jakarta.ws.rs.core.Response;
 /** Cloudstrype's link that signs a browser out; the counterpart of {@link ProviderSignInResource}. */
 @Path("/accounts/logout")
 @Produces(Format.JSON_TYPE)
-public final class SignOutLinkResource {
-    private final Authenticator authenticator;
-    private final Sessions sessions;
-
-    public SignOutLinkResource(Authenticator authenticator, Sessions sessions) {
-        this.authenticator = authenticator;
-        this.sessions = sessions;
-    }
-
+public record SignOutLinkResource(Authenticator authenticator, Sessions sessions) {
     /** Ends the session of an account's cookie, and leads to the start page. */
     @GET
     public Response signOut(@Context HttpServletRequest request) {

@@ -26,20 +26,8 @@ import jakarta.ws.rs.core.Context;
 /** The status, policy and stores of a private space, for its owner, the members of its group and administrators. */
 @Path("/api/drive/storage/spaces/{space}")
 @Produces(Format.JSON_TYPE)
-public final class SpaceStorageResource {
-    private final Authenticator authenticator;
-    private final SpaceStorage storage;
-    private final Stores stores;
-    private final StoreVerification verification;
-
-    public SpaceStorageResource(Authenticator authenticator, SpaceStorage storage, Stores stores,
-            StoreVerification verification) {
-        this.authenticator = authenticator;
-        this.storage = storage;
-        this.stores = stores;
-        this.verification = verification;
-    }
-
+public record SpaceStorageResource(Authenticator authenticator, SpaceStorage storage, Stores stores,
+        StoreVerification verification) {
     @GET
     public Document status(@PathParam("space") String space, @Context HttpServletRequest request) {
         Caller caller = authenticator.requireAccountOrAdministrator(request);

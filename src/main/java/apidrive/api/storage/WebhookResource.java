@@ -27,17 +27,7 @@ import jakarta.ws.rs.core.Context;
 /** The webhooks of a space. No address is looked up or called before the caller's right has been checked. */
 @Path("/api/drive/webhooks/{space}")
 @Produces(Format.JSON_TYPE)
-public final class WebhookResource {
-    private final Authenticator authenticator;
-    private final Webhooks webhooks;
-    private final Receivers receivers;
-
-    public WebhookResource(Authenticator authenticator, Webhooks webhooks, Receivers receivers) {
-        this.authenticator = authenticator;
-        this.webhooks = webhooks;
-        this.receivers = receivers;
-    }
-
+public record WebhookResource(Authenticator authenticator, Webhooks webhooks, Receivers receivers) {
     @GET
     public Document list(@PathParam("space") String space, @Context HttpServletRequest request) {
         Caller caller = caller(request);

@@ -42,27 +42,8 @@ import jakarta.ws.rs.core.StreamingOutput;
 /** Accounts, groups, and the quotas of spaces. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
-public final class AccountAdminResource {
-
-    private final Accounts accounts;
-    private final AccountLock lock;
-    private final Members members;
-    private final Passwords passwords;
-    private final Spaces spaces;
-    private final DirectoryPolicy policy;
-    private final PasswordMail mail;
-
-    public AccountAdminResource(Accounts accounts, AccountLock lock, Members members, Passwords passwords,
-            Spaces spaces, DirectoryPolicy policy, PasswordMail mail) {
-        this.accounts = accounts;
-        this.lock = lock;
-        this.members = members;
-        this.passwords = passwords;
-        this.spaces = spaces;
-        this.policy = policy;
-        this.mail = mail;
-    }
-
+public record AccountAdminResource(Accounts accounts, AccountLock lock, Members members, Passwords passwords,
+        Spaces spaces, DirectoryPolicy policy, PasswordMail mail) {
     @GET
     @Path("accounts")
     public StreamingOutput list(@Context HttpServletRequest request) {

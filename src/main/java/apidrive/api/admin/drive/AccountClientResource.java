@@ -19,13 +19,7 @@ import jakarta.ws.rs.core.Context;
 /** The devices, keys and sessions of a person. Ending one needs no recent sign-in, because it may be urgent. */
 @Path("/api/admin/accounts/{name}/clients")
 @Produces(Format.JSON_TYPE)
-public final class AccountClientResource {
-    private final Clients clients;
-
-    public AccountClientResource(Clients clients) {
-        this.clients = clients;
-    }
-
+public record AccountClientResource(Clients clients) {
     @GET
     public List<Document> list(@PathParam("name") String name) {
         return clients.list(name).stream().map(client -> new Document().with("Id", client.id().toString())

@@ -19,13 +19,7 @@ import jakarta.ws.rs.core.Context;
 /** The alerts on the overview. */
 @Path("/api/admin/alerts")
 @Produces(Format.JSON_TYPE)
-public final class AlertResource {
-    private final Alerts alerts;
-
-    public AlertResource(Alerts alerts) {
-        this.alerts = alerts;
-    }
-
+public record AlertResource(Alerts alerts) {
     @GET
     public List<Document> list() {
         return alerts.ofOverview().stream().map(NewsResource::describeAlert).toList();

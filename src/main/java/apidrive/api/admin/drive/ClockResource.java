@@ -14,15 +14,7 @@ import jakarta.ws.rs.core.Context;
 
 /** Lets an administrator end the wait after a jump of the clock, which takes years if the clock showed 1970. */
 @Path("/api/admin/clock")
-public final class ClockResource {
-    private final GuardedClock clock;
-    private final Audit audit;
-
-    public ClockResource(GuardedClock clock, Audit audit) {
-        this.clock = clock;
-        this.audit = audit;
-    }
-
+public record ClockResource(GuardedClock clock, Audit audit) {
     /** States the time {@code Now}. If the directory agrees, the jobs delete all that has expired by then. */
     @POST
     @Path("confirm")

@@ -20,13 +20,7 @@ import jakarta.ws.rs.core.Context;
 /** Lets a person leave. */
 @Path("/api/admin/accounts/{name}/departure")
 @Produces(Format.JSON_TYPE)
-public final class DepartureResource {
-    private final Departures departures;
-
-    public DepartureResource(Departures departures) {
-        this.departures = departures;
-    }
-
+public record DepartureResource(Departures departures) {
     @GET
     public Document preview(@PathParam("name") String name) {
         Departures.Preview preview = departures.preview(name);

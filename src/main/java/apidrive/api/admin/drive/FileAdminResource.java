@@ -32,10 +32,14 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 
-/** The spaces of the directory, with their files and folders. */
+/**
+ * The spaces of the directory, with their files and folders.
+ *
+ * @param database that of the directory
+ */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
-public final class FileAdminResource {
+public record FileAdminResource(Database database, Directory directory, Listing listing, Audit audit) {
     private static final String NAMES = "SELECT name FROM directory.space WHERE name > ? ORDER BY name LIMIT ?";
     /** Reads only sums that are kept: the ledger, and the totals of the top folder and the trash. */
     private static final String USAGE = """
@@ -51,19 +55,6 @@ public final class FileAdminResource {
                                                               LIMIT 1) AS below
                              WHERE space = page.space AND parent IS NULL) AS counted
              ORDER BY name""";
-
-    private final Database database;
-    private final Directory directory;
-    private final Listing listing;
-    private final AuditedActions actions;
-
-    /** {@code database} is the directory's database. */
-    public FileAdminResource(Database database, Directory directory, Listing listing, Audit audit) {
-        this.database = database;
-        this.directory = directory;
-        this.listing = listing;
-        this.actions = new AuditedActions(audit);
-    }
 
     /** Returns the names of the spaces. */
     @GET
@@ -95,7 +86,7 @@ public final class FileAdminResource {
     @Path("files/{space}")
     public void delete(@PathParam("space") String space, @QueryParam("path") @DefaultValue("") String path,
             @Context HttpServletRequest request) {
-        actions.run(AccessFilter.actor(request), "delete-file", space + "/" + path, () ->
+        new AuditedActions(audit).run(AccessFilter.actor(request), "delete-file", space + "/" + path, () ->
                 directory.delete(FilePath.parse(space, path), AccessFilter.admin(request), Precondition.NONE, true));
     }
 

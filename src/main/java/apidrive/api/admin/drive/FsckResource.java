@@ -23,20 +23,15 @@ import jakarta.ws.rs.core.Context;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks files, objects, pieces, chunks and slots, one page per call, and repairs what it can. */
+/**
+ * Checks files, objects, pieces, chunks and slots, one page per call, and repairs what it can.
+ *
+ * @param checks maps each value of {@code Part} to its check
+ */
 @Path("/api/admin/fsck")
 @Produces(Format.JSON_TYPE)
-public final class FsckResource {
+public record FsckResource(Map<String, Check> checks, Audit audit) {
     private static final Logger LOG = LoggerFactory.getLogger(FsckResource.class);
-
-    private final Map<String, Check> checks;
-    private final AuditedActions actions;
-
-    /** {@code checks} maps each value of {@code Part} to its check. */
-    public FsckResource(Map<String, Check> checks, Audit audit) {
-        this.checks = checks;
-        this.actions = new AuditedActions(audit);
-    }
 
     /**
      * Checks the page of {@code Part} that follows {@code After}, and repairs any findings if {@code Repair} is true.
@@ -65,7 +60,7 @@ public final class FsckResource {
             return false;
         }
         try {
-            return actions.call(actor, "repair-" + finding.kind().text(), finding.subject(), () -> {
+            return new AuditedActions(audit).call(actor, "repair-" + finding.kind().text(), finding.subject(), () -> {
                 finding.repair().get().run();
                 return true;
             });

@@ -25,24 +25,15 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** Creates access keys with a given id and secret, so that programs from another S3 server can keep theirs. */
+/**
+ * Creates access keys with a given id and secret, so that programs from another S3 server can keep theirs.
+ *
+ * @param configuredId the setting APIDRIVE_S3_ACCESS_KEY
+ */
 @Path("/api/admin/accounts/{name}/access-keys")
 @Produces(Format.JSON_TYPE)
-public final class GivenKeyResource {
-    private final Accounts accounts;
-    private final AccessKeys keys;
-    private final CredentialLimits limits;
-    private final Optional<String> configuredId;
-
-    /** {@code configuredId} is the setting APIDRIVE_S3_ACCESS_KEY. */
-    public GivenKeyResource(Accounts accounts, AccessKeys keys, CredentialLimits limits,
-            Optional<String> configuredId) {
-        this.accounts = accounts;
-        this.keys = keys;
-        this.limits = limits;
-        this.configuredId = configuredId;
-    }
-
+public record GivenKeyResource(Accounts accounts, AccessKeys keys, CredentialLimits limits,
+        Optional<String> configuredId) {
     @POST
     @Consumes(Format.JSON_TYPE)
     public Document create(@PathParam("name") String name, Document body, @Context HttpServletRequest request) {

@@ -23,13 +23,7 @@ import jakarta.ws.rs.core.Context;
 /** The settings for LDAP and Active Directory. All but reading them needs a recent sign-in. */
 @Path("/api/admin/ldap")
 @Produces(Format.JSON_TYPE)
-public final class LdapResource {
-    private final LdapSetup setup;
-
-    public LdapResource(LdapSetup setup) {
-        this.setup = setup;
-    }
-
+public record LdapResource(LdapSetup setup) {
     @GET
     public Document describe() {
         return setup.describe();

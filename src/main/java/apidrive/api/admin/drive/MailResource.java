@@ -24,20 +24,10 @@ import jakarta.ws.rs.core.Context;
 /** The mail server, and whether e-mail works. */
 @Path("/api/admin/mail")
 @Produces(Format.JSON_TYPE)
-public final class MailResource {
-    private final PasswordMail mail;
-    private final MailServers servers;
-    private final MailStatus status;
-
-    public MailResource(PasswordMail mail, MailServers servers, MailStatus status) {
-        this.mail = mail;
-        this.servers = servers;
-        this.status = status;
-    }
-
+public record MailResource(PasswordMail mail, MailServers servers, MailStatus status) {
     /** Returns the mail server of this node, and the last success and failure of all nodes. */
     @GET
-    public Document status() {
+    public Document describe() {
         Optional<Smtp> smtp = servers.current();
         return new Document().with("Server", smtp.map(Smtp::server).orElse(null))
                 .with("SmtpUrl", smtp.map(one -> one.url().toString()).orElse(null))
@@ -55,7 +45,7 @@ public final class MailResource {
         Audit.Actor actor = AccessFilter.recentActor(request);
         Fields fields = new Fields(body).only("SmtpUrl", "Password", "From");
         servers.save(fields.required("SmtpUrl"), fields.text("Password"), fields.required("From"), actor);
-        return status();
+        return describe();
     }
 
     @DELETE

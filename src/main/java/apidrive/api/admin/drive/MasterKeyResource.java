@@ -13,19 +13,15 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** Says where the master key is, and whether it has been saved elsewhere. No route returns the key itself. */
+/**
+ * Says where the master key is, and whether it has been saved elsewhere. No route returns the key itself.
+ *
+ * @param keys throws on a storage node
+ * @param file the path of the key on this node
+ */
 @Path("/api/admin/master-key")
 @Produces(Format.JSON_TYPE)
-public final class MasterKeyResource {
-    private final Supplier<SavedMasterKeys> keys;
-    private final String file;
-
-    /** {@code keys} throws on a storage node; {@code file} is the path of the key on this node. */
-    public MasterKeyResource(Supplier<SavedMasterKeys> keys, String file) {
-        this.keys = keys;
-        this.file = file;
-    }
-
+public record MasterKeyResource(Supplier<SavedMasterKeys> keys, String file) {
     @GET
     public Document state() {
         return new Document().with("File", file).with("IsSaved", keys.get().isSaved());

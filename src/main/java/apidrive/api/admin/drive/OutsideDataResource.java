@@ -16,22 +16,12 @@ import jakarta.ws.rs.core.Context;
  * versions of public files that the account can neither find nor delete.
  */
 @Path("/api/admin/accounts/{name}/outside")
-public final class OutsideDataResource {
-    private final Accounts accounts;
-    private final StrangerResource.Remover remover;
-    private final AuditedActions actions;
-
-    public OutsideDataResource(Accounts accounts, StrangerResource.Remover remover, Audit audit) {
-        this.accounts = accounts;
-        this.remover = remover;
-        this.actions = new AuditedActions(audit);
-    }
-
+public record OutsideDataResource(Accounts accounts, StrangerResource.Remover remover, Audit audit) {
     /** Returns when all is deleted. Throws NOT_FOUND. */
     @DELETE
     public void remove(@PathParam("name") String name, @Context HttpServletRequest request) {
         Strangers owner = Strangers.ofAccount(accounts.get(name).id());
-        actions.run(AccessFilter.actor(request), "remove-outside-data", name,
+        new AuditedActions(audit).run(AccessFilter.actor(request), "remove-outside-data", name,
                 () -> remover.remove(owner, AccessFilter.admin(request)));
     }
 }

@@ -29,23 +29,15 @@ import jakarta.ws.rs.core.Context;
 /** The choices that are equal on all nodes: the {@link DrivePolicy} and the {@link Brand}. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
-public final class PolicyResource {
+public record PolicyResource(DirectoryPolicy policy, boolean isOpenNetwork) {
     private static final int MAX_BODY_BYTES = 3 * Brand.MAX_PICTURE_BYTES;  // two pictures in base64, and the texts
     private static final String PNG_SIGNATURE = "89504e470d0a1a0a";
     private static final Pattern URL = Pattern.compile("https?://[^/\\p{Z}\\p{C}][^\\p{Z}\\p{C}]{0,500}");
 
-    private final DirectoryPolicy policy;
-    private final boolean isOpenNetwork;
-
-    public PolicyResource(DirectoryPolicy policy, boolean isOpenNetwork) {
-        this.policy = policy;
-        this.isOpenNetwork = isOpenNetwork;
-    }
-
     /** Returns the policy that applies on this node, and the settings that override members of it. */
     @GET
     @Path("policy")
-    public Document policy() {
+    public Document describe() {
         return policy.refresh().toDocument().with("IsOpenNetwork", isOpenNetwork)
                 .with("Settings", policy.fixedSettings().stream().map(fixed -> new Document()
                         .with("Member", fixed.member()).with("Setting", fixed.setting().environmentKey())
@@ -58,7 +50,7 @@ public final class PolicyResource {
     @Consumes(Format.JSON_TYPE)
     public Document change(Document body, @Context HttpServletRequest request) {
         policy.change(changes(body), AccessFilter.actor(request), _ -> null);
-        return policy();
+        return describe();
     }
 
     @GET

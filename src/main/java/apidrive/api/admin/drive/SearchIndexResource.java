@@ -10,13 +10,7 @@ import jakarta.ws.rs.Produces;
 /** Shows the size and the progress of the search's indexes. */
 @Path("/api/admin/search")
 @Produces(Format.JSON_TYPE)
-public final class SearchIndexResource {
-    private final TextIndex index;
-
-    public SearchIndexResource(TextIndex index) {
-        this.index = index;
-    }
-
+public record SearchIndexResource(TextIndex index) {
     @GET
     public Document status() {
         TextIndex.Status status = index.status();

@@ -20,16 +20,8 @@ import jakarta.ws.rs.core.Context;
 /** Requires second factors, and removes lost ones. */
 @Path("/api/admin/second-factor")
 @Produces(Format.JSON_TYPE)
-public final class SecondFactorAdminResource {
+public record SecondFactorAdminResource(Database directory, SecondFactors factors) {
     private static final String REQUIRED_FOR = "RequiredFor";
-
-    private final Database directory;
-    private final SecondFactors factors;
-
-    public SecondFactorAdminResource(Database directory, SecondFactors factors) {
-        this.directory = directory;
-        this.factors = factors;
-    }
 
     @GET
     public Document requirement() {

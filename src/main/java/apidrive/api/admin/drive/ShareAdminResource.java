@@ -23,15 +23,7 @@ import jakarta.ws.rs.core.Context;
 /** Lists the shares of all people, without the secrets of their links, and ends links that break the rules. */
 @Path("/api/admin/shares")
 @Produces(Format.JSON_TYPE)
-public final class ShareAdminResource {
-    private final Shares shares;
-    private final OldLinks oldLinks;
-
-    public ShareAdminResource(Shares shares, OldLinks oldLinks) {
-        this.shares = shares;
-        this.oldLinks = oldLinks;
-    }
-
+public record ShareAdminResource(Shares shares, OldLinks oldLinks) {
     @GET
     @Path("old-links")
     public Document countOldLinks() {

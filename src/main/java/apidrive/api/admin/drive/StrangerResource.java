@@ -35,7 +35,8 @@ import jakarta.ws.rs.core.Context;
 /** Shows what clients have stored without signing in, and what deleted accounts have left, and removes it. */
 @Path("/api/admin/strangers")
 @Produces(Format.JSON_TYPE)
-public final class StrangerResource {
+public record StrangerResource(OwnerLimits limits, OwnerUsage usage, StrangersShare share, Remover remover,
+        Audit audit) {
     private static final int MAX_ROWS = 100;
     private static final Pattern ACCOUNT_ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
@@ -55,20 +56,6 @@ public final class StrangerResource {
             return new Document().with("Bytes", stored.bytes() + leased.bytes()).with("Files", stored.files())
                     .with("Chunks", leased.chunks()).with("Used", used());
         }
-    }
-
-    private final OwnerLimits limits;
-    private final OwnerUsage usage;
-    private final StrangersShare share;
-    private final Remover remover;
-    private final AuditedActions actions;
-
-    public StrangerResource(OwnerLimits limits, OwnerUsage usage, StrangersShare share, Remover remover, Audit audit) {
-        this.limits = limits;
-        this.usage = usage;
-        this.share = share;
-        this.remover = remover;
-        this.actions = new AuditedActions(audit);
     }
 
     /** Returns the sums, the limits, and the addresses and deleted accounts that have stored most. */
@@ -119,7 +106,7 @@ public final class StrangerResource {
     }
 
     private void remove(Strangers strangers, String subject, HttpServletRequest request) {
-        actions.run(AccessFilter.actor(request), "remove-anonymous-data", subject,
+        new AuditedActions(audit).run(AccessFilter.actor(request), "remove-anonymous-data", subject,
                 () -> remover.remove(strangers, AccessFilter.admin(request)));
     }
 }

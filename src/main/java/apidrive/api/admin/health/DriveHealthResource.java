@@ -16,7 +16,7 @@ import jakarta.ws.rs.Produces;
 /** Shows the health of the drive. Never waits for a database or a peer. */
 @Path("/api/admin/health")
 @Produces(Format.JSON_TYPE)
-public final class DriveHealthResource {
+public record DriveHealthResource(Supplier<Safety> current) {
     /**
      * The health of the drive, and what follows from it.
      *
@@ -24,12 +24,6 @@ public final class DriveHealthResource {
      * @param summary says this in a sentence; if none may, also why, and what to do
      */
     public record Safety(Health health, int mayFail, String summary) {
-    }
-
-    private final Supplier<Safety> current;
-
-    public DriveHealthResource(Supplier<Safety> current) {
-        this.current = current;
     }
 
     /** {@code Checks} has the worst result of each check on any server, the worst first. */

@@ -24,19 +24,9 @@ import jakarta.ws.rs.QueryParam;
 /** Lists the missing copies, and counts the chunks that would be lost if a server left. */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
-public final class HealResource {
+public record HealResource(HealTable table, ReplicationStatusCollector statusCollector, InstantSource clock) {
     private static final String SEPARATOR = ".";  // between the chunk id and the node id of a cursor
     private static final int ID_LENGTH = 36;
-
-    private final HealTable table;
-    private final ReplicationStatusCollector statusCollector;
-    private final InstantSource clock;
-
-    public HealResource(HealTable table, ReplicationStatusCollector statusCollector, InstantSource clock) {
-        this.table = table;
-        this.statusCollector = statusCollector;
-        this.clock = clock;
-    }
 
     /**
      * Returns at most {@code limit} missing copies (1 to 1,000) after the cursor {@code after}, sorted by chunk and

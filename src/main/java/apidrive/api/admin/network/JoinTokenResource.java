@@ -16,21 +16,15 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** Creates tokens with which further nodes join the drive. */
+/**
+ * Creates tokens with which further nodes join the drive.
+ *
+ * @param tokens throws if this node has none
+ * @param url    the node's own
+ */
 @Path("/api/admin/join-tokens")
 @Produces(Format.JSON_TYPE)
-public final class JoinTokenResource {
-    private final Supplier<JoinTokens> tokens;
-    private final URI url;
-    private final boolean isEnabled;
-
-    /** {@code tokens} throws if this node has none; {@code url} is the node's own. */
-    public JoinTokenResource(Supplier<JoinTokens> tokens, URI url, boolean isEnabled) {
-        this.tokens = tokens;
-        this.url = url;
-        this.isEnabled = isEnabled;
-    }
-
+public record JoinTokenResource(Supplier<JoinTokens> tokens, URI url, boolean isEnabled) {
     /**
      * Creates a token for a node with the {@code Role} full, the default, or storage. Throws FORBIDDEN if the operator
      * has turned this off: a full node controls the directory, and locking an account cannot take that back.

@@ -39,52 +39,25 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 
-/** Shows this node's view of replication: missing copies, repair progress, and complete copies per partition. */
+/**
+ * Shows this node's view of replication: missing copies, repair progress, and complete copies per partition.
+ *
+ * @param isNeeded   whether a directory on this machine has data, or releases that it has not sent yet
+ * @param pieces     counts the pieces on this node
+ * @param pieceScrub makes the pieces on all servers due for their scrub
+ * @param copies     the default number of copies per chunk
+ */
 @Path("/api/admin/network")
 @Produces(Format.JSON_TYPE)
-public final class RepairResource {
+public record RepairResource(MemberClusterView network, RepairJobs repair, BooleanSupplier isNeeded,
+        LongSupplier pieces, Runnable pieceScrub, ReplicationStatusCollector statusCollector, Inventory inventory,
+        JobRunner jobs, Audit audit, LeaseClock clock, int copies, HealthChecks checks) {
     private static final int MAX_ROW_BITS = 10;  // the partition list has at most 2^10 rows
-
-    private final MemberClusterView network;
-    private final RepairJobs repair;
-    private final BooleanSupplier isNeeded;
-    private final LongSupplier pieces;
-    private final Runnable pieceScrub;
-    private final ReplicationStatusCollector statusCollector;
-    private final Inventory inventory;
-    private final JobRunner jobs;
-    private final Audit audit;
-    private final LeaseClock clock;
-    private final int copies;
-    private final HealthChecks checks;
-
-    /**
-     * @param isNeeded   whether a directory on this machine has data, or releases that it has not sent yet
-     * @param pieces     counts the pieces on this node
-     * @param pieceScrub makes the pieces on all servers due for their scrub
-     * @param copies     the default number of copies per chunk
-     */
-    public RepairResource(MemberClusterView network, RepairJobs repair, BooleanSupplier isNeeded, LongSupplier pieces,
-            Runnable pieceScrub, ReplicationStatusCollector statusCollector, Inventory inventory, JobRunner jobs,
-            Audit audit, LeaseClock clock, int copies, HealthChecks checks) {
-        this.network = network;
-        this.repair = repair;
-        this.isNeeded = isNeeded;
-        this.pieces = pieces;
-        this.pieceScrub = pieceScrub;
-        this.statusCollector = statusCollector;
-        this.inventory = inventory;
-        this.jobs = jobs;
-        this.audit = audit;
-        this.clock = clock;
-        this.copies = copies;
-        this.checks = checks;
-    }
 
     /** Returns the state of the copies, heal, drain and scrub, and the result of the last sync with each server. */
     @GET
     @Path("repair")
-    public Document repair() {
+    public Document describe() {
         Instant now = clock.instant();
         HealQueue.Backlog backlog = repair.backlog(now);
         double healRate = repair.heal().rate(now);
@@ -92,7 +65,7 @@ public final class RepairResource {
         HandoffJob.Drain drain = repair.handoff().drain();  // from the last pass, which may predate a state change
         long piecesLeft = isDraining ? pieces.getAsLong() : 0;
         return new Document()
-                .with("Copies", copies())
+                .with("Copies", describeCopies())
                 .with("Heal", new Document().with("Chunks", backlog.chunks()).with("Copies", backlog.hints())
                         .with("Failing", backlog.failing()).with("OldestSeconds", backlog.oldest().toSeconds())
                         .with("CopiesPerSecond", healRate)
@@ -118,7 +91,7 @@ public final class RepairResource {
      * others, null if there is no such server. {@code SecondsLeft} is the estimated time until no chunk lacks a copy,
      * null until repair has made progress.
      */
-    private Document copies() {
+    private Document describeCopies() {
         ReplicationStatusCollector.UnderReplicated lacking = statusCollector.lacking(clock.instant());
         return new Document().with("Wanted", Math.min(copies, network.size()))
                 .with("Possible", Math.min(copies, network.placement().size()))

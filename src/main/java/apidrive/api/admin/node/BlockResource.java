@@ -24,17 +24,7 @@ import jakarta.ws.rs.core.Context;
 /** The block list: chunks that no node stores or serves. An object is blocked by its root chunk. */
 @Path("/api/admin/blocks")
 @Produces(Format.JSON_TYPE)
-public final class BlockResource {
-    private final ChunkTable table;
-    private final ChunkBlocker blocker;
-    private final AuditedActions actions;
-
-    public BlockResource(ChunkTable table, ChunkBlocker blocker, Audit audit) {
-        this.table = table;
-        this.blocker = blocker;
-        this.actions = new AuditedActions(audit);
-    }
-
+public record BlockResource(ChunkTable table, ChunkBlocker blocker, Audit audit) {
     /**
      * Returns at most {@code limit} blocked chunks with ids above {@code after}, ascending. {@code Next} is the
      * {@code after} of the next page, null on the last page.
@@ -65,6 +55,7 @@ public final class BlockResource {
     }
 
     private void change(String action, ChunkId id, boolean isBlocked, HttpServletRequest request) {
-        actions.run(AccessFilter.actor(request), action, id.toString(), () -> blocker.change(id, isBlocked));
+        new AuditedActions(audit).run(AccessFilter.actor(request), action, id.toString(),
+                () -> blocker.change(id, isBlocked));
     }
 }

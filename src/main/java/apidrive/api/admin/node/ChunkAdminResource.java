@@ -30,17 +30,7 @@ import jakarta.ws.rs.core.Context;
 /** Lists the chunks of this node by id and extends their leases. */
 @Path("/api/admin/chunks")
 @Produces(Format.JSON_TYPE)
-public final class ChunkAdminResource {
-    private final ChunkTable table;
-    private final ReplicatedChunks chunks;
-    private final AuditedActions actions;
-
-    public ChunkAdminResource(ChunkTable table, ReplicatedChunks chunks, Audit audit) {
-        this.table = table;
-        this.chunks = chunks;
-        this.actions = new AuditedActions(audit);
-    }
-
+public record ChunkAdminResource(ChunkTable table, ReplicatedChunks chunks, Audit audit) {
     /**
      * Returns at most {@code limit} chunks (1 to 1,000) whose id starts with {@code id} and is above {@code after},
      * ascending. {@code Next} is the {@code after} of the next page, null on the last page.
@@ -64,8 +54,8 @@ public final class ChunkAdminResource {
     @Path("{id}/renew")
     public Document renew(@PathParam("id") String id, @Context HttpServletRequest request) {
         ChunkId chunk = QueryParameters.chunk(id);
-        Map<ChunkId, Instant> renewed = actions.call(AccessFilter.actor(request), "renew-chunk", chunk.toString(),
-                () -> chunks.renew(List.of(chunk)));
+        Map<ChunkId, Instant> renewed = new AuditedActions(audit).call(AccessFilter.actor(request), "renew-chunk",
+                chunk.toString(), () -> chunks.renew(List.of(chunk)));
         if (!renewed.containsKey(chunk)) {
             throw ChunkProblems.of(CHUNK_NOT_FOUND, chunk);
         }

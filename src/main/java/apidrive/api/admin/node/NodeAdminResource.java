@@ -30,24 +30,8 @@ import jakarta.ws.rs.core.Context;
 /** Describes this node: its identity, its slots and their expiry, and its settings with their origins. */
 @Path("/api/admin")
 @Produces(Format.JSON_TYPE)
-public final class NodeAdminResource {
-    private final NodeResource.Identity identity;
-    private final Instant startedAt;
-    private final NodeConfig config;
-    private final ChunkService chunks;
-    private final ChunkTable table;
-    private final Membership membership;
-
-    public NodeAdminResource(NodeResource.Identity identity, Instant startedAt, NodeConfig config, ChunkService chunks,
-            ChunkTable table, Membership membership) {
-        this.identity = identity;
-        this.startedAt = startedAt;
-        this.config = config;
-        this.chunks = chunks;
-        this.table = table;
-        this.membership = membership;
-    }
-
+public record NodeAdminResource(NodeResource.Identity identity, Instant startedAt, NodeConfig config,
+        ChunkService chunks, ChunkTable table, Membership membership) {
     /** The warnings concern the address and the connector through which this request came. */
     @GET
     @Path("node")

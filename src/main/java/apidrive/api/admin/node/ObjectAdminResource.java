@@ -38,29 +38,16 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 
-/** The objects of the whole network. */
+/**
+ * The objects of the whole network.
+ *
+ * @param copies the default number of copies per chunk
+ */
 @Path("/api/admin/objects")
 @Produces(Format.JSON_TYPE)
-public final class ObjectAdminResource {
+public record ObjectAdminResource(ObjectReader reader, ObjectPeers peers, ObjectPins pins, ReplicaLocator locator,
+        int copies, Audit audit) {
     private static final int LEAVES_PER_PAGE = 1_024;  // 64 MiB of the object
-
-    private final ObjectReader reader;
-    private final ObjectPeers peers;
-    private final ObjectPins pins;
-    private final ReplicaLocator locator;
-    private final int copies;
-    private final AuditedActions actions;
-
-    /** {@code copies} is the default number of copies per chunk. */
-    public ObjectAdminResource(ObjectReader reader, ObjectPeers peers, ObjectPins pins, ReplicaLocator locator,
-            int copies, Audit audit) {
-        this.reader = reader;
-        this.peers = peers;
-        this.pins = pins;
-        this.locator = locator;
-        this.copies = copies;
-        this.actions = new AuditedActions(audit);
-    }
 
     /** Shows the object with this root, SHA-1, SHA-256 or SHA-512. */
     @GET
@@ -113,7 +100,7 @@ public final class ObjectAdminResource {
     @Path("{id}")
     public void delete(@PathParam("id") String id, @Context HttpServletRequest request) {
         ChunkId root = reader.open(id).object().id();
-        actions.run(AccessFilter.actor(request), "delete-object", root.toString(),
+        new AuditedActions(audit).run(AccessFilter.actor(request), "delete-object", root.toString(),
                 () -> peers.delete(root, List.of(), true));
     }
 

@@ -11,19 +11,13 @@ import apidrive.directory.files.rows.LockRows;
  * Deletes the locks that have ended. They stop no write before that either, but only the deletion changes the tag of
  * the folder, which makes the sync apps' copies writable again.
  */
-public final class LockExpiryJob implements Job {
+public record LockExpiryJob(Database database) implements Job {
     private static final Duration INTERVAL = Duration.ofSeconds(30);  // as often as the apps ask for changes
     private static final int BATCH = 1_000;
     private static final String DELETE = """
             DELETE FROM directory.lock WHERE (space, token) IN (
                 SELECT space, token FROM directory.lock WHERE NOT (%s) LIMIT ? FOR UPDATE SKIP LOCKED)"""
             .formatted(LockRows.IS_VALID);
-
-    private final Database database;
-
-    public LockExpiryJob(Database database) {
-        this.database = database;
-    }
 
     @Override
     public String name() {

@@ -9,7 +9,7 @@ import apidrive.common.sql.Sql;
 import apidrive.directory.base.connection.GuardedClock;
 
 /** Deletes shares 30 days after they have ended or were used up. Until then, their owners see and can reopen them. */
-public final class EndedSharesJob implements Job {
+public record EndedSharesJob(Database database) implements Job {
     private static final Duration KEPT = Duration.ofDays(30);
     private static final Duration INTERVAL = Duration.ofHours(1);
     private static final int BATCH = 1_000;
@@ -25,12 +25,6 @@ public final class EndedSharesJob implements Job {
     private static final String DELETE_ENDED = DELETE.formatted("ends_at < ?");
     private static final String DELETE_USED_UP = DELETE.formatted("used_up_at < ? AND " + Links.IS_USED_UP);
     private static final String DELETE_OLD_NEWS = "DELETE FROM directory.link_stop WHERE stopped_at < ?";
-
-    private final Database database;
-
-    public EndedSharesJob(Database database) {
-        this.database = database;
-    }
 
     @Override
     public String name() {

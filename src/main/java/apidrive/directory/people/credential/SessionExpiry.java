@@ -10,16 +10,8 @@ import apidrive.directory.base.origin.Origins;
 import apidrive.directory.people.signin.LoginThrottle;
 
 /** Deletes expired credentials, sessions and counts of attempts, and after a year audit rows, origins and wipes. */
-public final class SessionExpiry implements Job {
+public record SessionExpiry(Database database, LoginThrottle throttle) implements Job {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
-
-    private final Database database;
-    private final LoginThrottle throttle;
-
-    public SessionExpiry(Database database, LoginThrottle throttle) {
-        this.database = database;
-        this.throttle = throttle;
-    }
 
     @Override
     public String name() {
