@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 import apidrive.common.text.LowerCase;
@@ -17,13 +18,15 @@ import jakarta.ws.rs.core.HttpHeaders;
 
 /**
  * Chooses the format of the answer as the original API Drive does: from Accept, else the format of the request, else
- * JSON. A client that accepts neither format gets JSON rather than 406. The choice replaces the Accept header, so that
- * JAX-RS matches routes accordingly.
+ * JSON. A client that accepts none of them gets JSON rather than 406. The choice replaces the Accept header, so that
+ * JAX-RS matches routes accordingly. Only the two routes of the original also answer in XML.
  */
 @PreMatching
 @Priority(ContentNegotiation.FIRST)
 public final class ContentNegotiation implements ContainerRequestFilter {
     static final int FIRST = 0;
+    private static final Pattern ORIGINAL = Pattern.compile("(?i)/api/drive/(store|retrieve)/?");
+    private static final Set<String> XML_TYPES = Set.of("application/xml", "text/xml");
     private static final String CHOICE = "apidrive.format";
     private static final String OR_ANYTHING = ", */*;q=0.1";
     private static final int MAX_RANGES = 50;  // further media ranges in an Accept header are ignored
@@ -36,7 +39,7 @@ public final class ContentNegotiation implements ContainerRequestFilter {
     @Override
     public void filter(ContainerRequestContext request) {
         String type = choose(request.getHeaderString(HttpHeaders.ACCEPT),
-                request.getHeaderString(HttpHeaders.CONTENT_TYPE));
+                request.getHeaderString(HttpHeaders.CONTENT_TYPE), false);
         request.setProperty(CHOICE, type);
         request.getHeaders().putSingle(HttpHeaders.ACCEPT, type + OR_ANYTHING);
     }
@@ -47,7 +50,7 @@ public final class ContentNegotiation implements ContainerRequestFilter {
      */
     public static void negotiate(HttpServletRequest request) {
         request.setAttribute(CHOICE, choose(request.getHeader(HttpHeaders.ACCEPT),
-                request.getHeader(HttpHeaders.CONTENT_TYPE)));
+                request.getHeader(HttpHeaders.CONTENT_TYPE), isOriginalRoute(request)));
     }
 
     /** The media type in which this request is answered. */
@@ -55,20 +58,25 @@ public final class ContentNegotiation implements ContainerRequestFilter {
         return request.getAttribute(CHOICE) instanceof String type ? type : Format.JSON_TYPE;
     }
 
-    /** The format of {@link #type}, errors included. */
-    static Format of(HttpServletRequest request) {
-        return Format.ofMediaType(type(request)).orElse(Format.JSON);
+    /** Whether a media type, with or without parameters, is XML. */
+    public static boolean isXml(String mediaType) {
+        return XML_TYPES.contains(plainType(mediaType));
     }
 
-    /** The media type to answer in, one of {@link Format}'s three. */
-    static String choose(String accept, String contentType) {
+    /** Whether the request is for {@code store} or {@code retrieve}, the routes of the original API Drive. */
+    static boolean isOriginalRoute(HttpServletRequest request) {
+        return ORIGINAL.matcher(RequestPath.of(request)).matches();
+    }
+
+    /** The media type to answer in: one of {@link Format}'s three, or one of XML if the route offers it. */
+    private static String choose(String accept, String contentType, boolean offersXml) {
         String requestType = contentType == null ? Format.JSON_TYPE
-                : supportedType(contentType).orElse(Format.JSON_TYPE);
+                : supportedType(contentType, offersXml).orElse(Format.JSON_TYPE);
         for (Range range : ranges(accept == null ? "*/*" : accept)) {
             Optional<String> match = switch (range.type()) {
                 case "*/*", "application/*" -> Optional.of(requestType);
                 case "text/*" -> Optional.of(Format.TEXT_JSON_TYPE);
-                default -> supportedType(range.type());
+                default -> supportedType(range.type(), offersXml);
             };
             if (match.isPresent()) {
                 return match.get();
@@ -77,9 +85,13 @@ public final class ContentNegotiation implements ContainerRequestFilter {
         return requestType;
     }
 
-    private static Optional<String> supportedType(String mediaType) {
-        return Format.ofMediaType(mediaType)
-                .map(_ -> LowerCase.of(mediaType.split(";", 2)[0].strip()));
+    private static Optional<String> supportedType(String mediaType, boolean offersXml) {
+        return Optional.of(plainType(mediaType))
+                .filter(type -> Format.ofMediaType(type).isPresent() || offersXml && isXml(type));
+    }
+
+    private static String plainType(String mediaType) {
+        return LowerCase.of(mediaType.split(";", 2)[0].strip());
     }
 
     /** Returns the media ranges (RFC 9110 §12.5.1) by descending quality, without those of quality 0. */

@@ -6,6 +6,7 @@ import static apidrive.common.problem.Problem.METHOD_NOT_ALLOWED;
 import static apidrive.common.problem.Problem.NOT_FOUND;
 import static apidrive.common.problem.Problem.NOT_READY;
 import static apidrive.common.problem.Problem.UNSUPPORTED_MEDIA_TYPE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import apidrive.common.sql.Outage;
 import apidrive.common.sql.SqlFailure;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.common.xml.XmlElement;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.slf4j.Logger;
@@ -37,9 +39,8 @@ public final class ProblemAnswers {
     private static final String PROBLEM_JSON = "application/problem+json";
     /** The part of a path that may be logged: an id or name that follows can give access to data. */
     private static final Pattern ROUTE = Pattern.compile("/api/[a-z]+/[a-z-]+");
-    /** The paths of the native API, without the two routes of the original API Drive. */
-    private static final Pattern NATIVE =
-            Pattern.compile("/(api|health|s)/(?!drive/(store|retrieve)/?$)", Pattern.CASE_INSENSITIVE);
+    /** The paths of the native API. */
+    private static final Pattern NATIVE = Pattern.compile("/(api|health|s)/", Pattern.CASE_INSENSITIVE);
     private static final Duration DEFAULT_RETRY = Duration.ofSeconds(1);  // for a 503 whose cause names no time
 
     private ProblemAnswers() {
@@ -131,10 +132,16 @@ public final class ProblemAnswers {
     }
 
     private static Answer answer(Problem problem, Document document, HttpServletRequest request) {
-        if (NATIVE.matcher(RequestPath.of(request)).lookingAt()) {
+        if (NATIVE.matcher(RequestPath.of(request)).lookingAt() && !ContentNegotiation.isOriginalRoute(request)) {
             document.with("Help", request.getContextPath() + "/" + problem.help());  // a proxy may change the host
         }
-        Format format = ContentNegotiation.of(request);
+        String type = ContentNegotiation.type(request);
+        if (ContentNegotiation.isXml(type)) {
+            XmlElement error = XmlElement.of("Error");  // the root of the original's errors
+            document.members().forEach((name, value) -> error.add(name, Optional.ofNullable(value)));
+            return Answer.of(problem.status()).body(type + Answer.CHARSET, error.toXml().getBytes(UTF_8));
+        }
+        Format format = Format.ofMediaType(type).orElse(Format.JSON);
         return Answer.of(problem.status())
                 .body(format == Format.BSON ? Format.BSON_TYPE + Answer.CHARSET : PROBLEM_JSON,
                         format.encode(document));

@@ -13,7 +13,7 @@ public final class ChunkDocuments {
     }
 
     /** The original API Drive's answer to a store ({@code Data} is null), plus size, digest and expiry. */
-    static Document stored(ChunkInfo info) {
+    public static Document stored(ChunkInfo info) {
         return new Document().with("Id", info.id()).with("Data", null).with("Size", info.size())
                 .with("Digest", info.digest().toString()).with("ExpiresAt", info.leasedUntil().orElse(null));
     }

@@ -16,6 +16,7 @@ import apidrive.chunk.ChunkProblems;
 import apidrive.chunk.StoredChunk;
 import apidrive.cluster.replication.ReplicatedChunks;
 import apidrive.cluster.replication.write.WriteConcern;
+import apidrive.cluster.replication.write.WriteResult;
 import apidrive.common.owner.Owner;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
@@ -111,8 +112,9 @@ public final class RawChunkHandler implements Handler {
         }
         Owner owner = leases.owner(request);
         rateLimit.of(request, owner).admit().run();
-        return ReplicaHeader.storeAnswer(chunks, leases.store(chunk, writeConcern(request), owner),
-                ContentNegotiation.type(request));
+        WriteResult stored = leases.store(chunk, writeConcern(request), owner);
+        return ReplicaHeader.addTo(Answer.of(ChunkDocuments.stored(stored.info()), ContentNegotiation.type(request)),
+                chunks, stored);
     }
 
     private WriteConcern writeConcern(HttpServletRequest request) {

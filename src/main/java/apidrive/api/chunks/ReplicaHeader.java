@@ -15,12 +15,9 @@ public final class ReplicaHeader {
     private ReplicaHeader() {
     }
 
-    /**
-     * Returns the answer to a store. The replicas go in a header, because the original body has no member for them.
-     */
-    public static Answer storeAnswer(ReplicatedChunks chunks, WriteResult stored, String mediaType) {
-        return Answer.of(ChunkDocuments.stored(stored.info()), mediaType)
-                .with(FIELD, String.join(", ", urls(chunks, stored)));
+    /** Adds the replicas to the answer to a store. They go in a header, because the original body has no member. */
+    public static Answer addTo(Answer answer, ReplicatedChunks chunks, WriteResult stored) {
+        return answer.with(FIELD, String.join(", ", urls(chunks, stored)));
     }
 
     static List<String> urls(ReplicatedChunks chunks, WriteResult stored) {

@@ -42,7 +42,7 @@ final class BsonBody {
                     data = data(reader);
                 } else if ("id".equalsIgnoreCase(name) && reader.getCurrentBsonType() == BsonType.STRING) {
                     guid = null;
-                    id = ChunkId.parse(reader.readString()).orElseThrow(() -> MALFORMED.because("Id is not a GUID"));
+                    id = DriveRequest.id(reader.readString());
                 } else if ("id".equalsIgnoreCase(name)) {
                     guid = guid(reader);
                     id = guid == null ? null : ChunkId.ofDotNet(guid);

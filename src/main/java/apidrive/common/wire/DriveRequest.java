@@ -2,6 +2,9 @@ package apidrive.common.wire;
 
 import static apidrive.common.problem.Problem.MALFORMED;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Optional;
 
 /**
@@ -20,6 +23,29 @@ public record DriveRequest(byte[] data, ChunkId id, ChunkId alternate, Integer c
     public static final int MAX_COPIES = 8;
     /** The value of {@code ack} for {@code all}: wait for every copy. */
     public static final int ALL = MAX_COPIES;
+    private static final int BASE64_GROUP = 4;  // characters for three bytes
+
+    /**
+     * Parses the member {@code Data}: base64 with padding (RFC 4648 §4). White space between the characters is
+     * ignored, as in the original API Drive. Throws MALFORMED.
+     */
+    public static byte[] data(String text) {
+        try {
+            byte[] ascii = text.getBytes(StandardCharsets.ISO_8859_1);
+            byte[] dense = hasSpace(ascii) ? withoutSpace(ascii) : ascii;
+            if (dense.length % BASE64_GROUP != 0) {
+                throw MALFORMED.because("Data is not base64: its padding is missing");
+            }
+            return Base64.getDecoder().decode(dense);
+        } catch (IllegalArgumentException e) {
+            throw MALFORMED.because("Data is not base64", e);
+        }
+    }
+
+    /** Parses the member {@code Id}. Throws MALFORMED unless it is a GUID. */
+    public static ChunkId id(String text) {
+        return ChunkId.parse(text).orElseThrow(() -> MALFORMED.because("Id is not a GUID"));
+    }
 
     /** Parses the member or parameter {@code Copies}. Throws MALFORMED unless it is 1 to {@link #MAX_COPIES}. */
     public static int copies(String text) {
@@ -55,6 +81,26 @@ public record DriveRequest(byte[] data, ChunkId id, ChunkId alternate, Integer c
     /** The id read in RFC byte order, if that gives a different id. */
     public Optional<ChunkId> alternateId() {
         return Optional.ofNullable(alternate).filter(other -> !other.equals(id));
+    }
+
+    private static boolean hasSpace(byte[] ascii) {
+        for (byte character : ascii) {
+            if (character >= 0 && character <= ' ') {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static byte[] withoutSpace(byte[] ascii) {
+        byte[] stripped = new byte[ascii.length];
+        int count = 0;
+        for (byte character : ascii) {
+            if (character != ' ' && character != '\t' && character != '\r' && character != '\n') {
+                stripped[count++] = character;
+            }
+        }
+        return Arrays.copyOf(stripped, count);
     }
 
     private static int parseCount(String name, String text) {

@@ -3,10 +3,8 @@ package apidrive.common.wire;
 import static apidrive.common.problem.Problem.MALFORMED;
 
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,7 +20,6 @@ import tools.jackson.core.json.JsonFactory;
 final class JsonBody {
     private static final JsonFactory JSON = JsonFactories.builder().build();
     private static final int FIRST_CAPACITY = 256;
-    private static final int BASE64_GROUP = 4;  // characters for three bytes
 
     private JsonBody() {
     }
@@ -71,7 +68,7 @@ final class JsonBody {
 
     private static byte[] data(JsonParser parser, JsonToken value) {
         if (value == JsonToken.VALUE_STRING) {
-            return base64(parser.getString());
+            return DriveRequest.data(parser.getString());
         }
         if (value != JsonToken.START_ARRAY) {
             throw MALFORMED.because("Data is neither a base64 string nor an array of bytes");
@@ -92,45 +89,11 @@ final class JsonBody {
         return Arrays.copyOf(bytes, count);
     }
 
-    /** RFC 4648 §4 with padding; white space between the characters is ignored, as in the original API Drive. */
-    private static byte[] base64(String text) {
-        try {
-            byte[] ascii = text.getBytes(StandardCharsets.ISO_8859_1);
-            byte[] dense = hasSpace(ascii) ? withoutSpace(ascii) : ascii;
-            if (dense.length % BASE64_GROUP != 0) {
-                throw MALFORMED.because("Data is not base64: its padding is missing");
-            }
-            return Base64.getDecoder().decode(dense);
-        } catch (IllegalArgumentException e) {
-            throw MALFORMED.because("Data is not base64", e);
-        }
-    }
-
-    private static boolean hasSpace(byte[] ascii) {
-        for (byte character : ascii) {
-            if (character >= 0 && character <= ' ') {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static byte[] withoutSpace(byte[] ascii) {
-        byte[] stripped = new byte[ascii.length];
-        int count = 0;
-        for (byte character : ascii) {
-            if (character != ' ' && character != '\t' && character != '\r' && character != '\n') {
-                stripped[count++] = character;
-            }
-        }
-        return Arrays.copyOf(stripped, count);
-    }
-
     private static ChunkId id(JsonParser parser, JsonToken value) {
         if (value != JsonToken.VALUE_STRING) {
             throw MALFORMED.because("Id is not a string");
         }
-        return ChunkId.parse(parser.getString()).orElseThrow(() -> MALFORMED.because("Id is not a GUID"));
+        return DriveRequest.id(parser.getString());
     }
 
     static void writeValue(JsonGenerator generator, Object value) {

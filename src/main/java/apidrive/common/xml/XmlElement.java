@@ -26,8 +26,8 @@ import javax.xml.stream.XMLStreamReader;
 import com.google.common.base.CharMatcher;
 
 /**
- * An element of an XML document, which has either a text or children. Namespaces and attributes are not read. Methods
- * that read throw {@link MalformedXml}. Not thread-safe.
+ * An element of an XML document, which has either a text or children. Namespaces are not read, and of the attributes
+ * only {@code nil}. Methods that read throw {@link MalformedXml}. Not thread-safe.
  */
 public final class XmlElement {
     public static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
@@ -36,16 +36,21 @@ public final class XmlElement {
     /** Some clients need exactly three decimals. */
     private static final DateTimeFormatter TIME =
             new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
-    private static final int MAX_ELEMENTS = 100_000;  // S3's longest document lists 10,000 parts
+    /** S3's longest document lists 10,000 parts. A key has 1,024 characters, and callers may split a short text. */
+    private static final Limits USUAL = new Limits(100_000, 16 << 10);
     private static final int MAX_ATTRIBUTES = 32;
     private static final int MAX_DEPTH = 16;
     /** An answer can repeat the texts of a request, so they count with the length that they have when written. */
     private static final int MAX_TEXT_LENGTH = 3 << 20;
-    private static final int MAX_ONE_TEXT = 16 << 10;  // characters, so that callers may split it; a key has 1,024
     private static final CharMatcher ESCAPED = CharMatcher.anyOf("&<>\r");
     private static final int ESCAPE_LENGTH = 4;  // the most that escaping adds to a character
 
+    /** The most elements in a document, and the most characters in the text of one element. */
+    public record Limits(int elements, int textLength) {
+    }
+
     private final String name;
+    private boolean isNil;
     private String attributes = "";
     private String text = "";
     private List<XmlElement> children = List.of();  // allocated with the first child, because most elements have none
@@ -61,18 +66,23 @@ public final class XmlElement {
 
     /** Reads a document of XML 1.0 in UTF-8 whose root has this name. A DTD is an error. */
     public static XmlElement parse(byte[] document, String rootName) {
+        XmlElement root = parse(document, USUAL);
+        if (!root.name.equals(rootName)) {
+            throw new MalformedXml("The root of the document must be " + rootName + ".");
+        }
+        return root;
+    }
+
+    /** Reads a document of XML 1.0 in UTF-8, and returns its root. A DTD is an error. */
+    public static XmlElement parse(byte[] document, Limits limits) {
         try {
             if (!XmlDeclaration.isSupported(document)) {
                 throw new XMLStreamException("the document is not XML 1.0");
             }
             String xml = UTF_8.newDecoder().decode(ByteBuffer.wrap(document)).toString();
-            XmlElement root = read(reader(xml.startsWith("\uFEFF") ? xml.substring(1) : xml));
-            if (!root.name.equals(rootName)) {
-                throw new MalformedXml("The root of the document must be " + rootName + ".");
-            }
-            return root;
+            return read(reader(xml.startsWith("\uFEFF") ? xml.substring(1) : xml), limits);
         } catch (XMLStreamException | CharacterCodingException _) {
-            throw new MalformedXml("The body must be a well-formed " + rootName + " document in UTF-8.");
+            throw new MalformedXml("The body must be a well-formed XML document in UTF-8.");
         }
     }
 
@@ -88,6 +98,15 @@ public final class XmlElement {
     /** The exact text, with its whitespace; empty if the element has children. */
     public String text() {
         return text;
+    }
+
+    /** Whether the element that was read says that it has no value, as with {@code xsi:nil="true"}. */
+    public boolean isNil() {
+        return isNil;
+    }
+
+    public List<XmlElement> children() {
+        return List.copyOf(children);
     }
 
     public List<XmlElement> children(String childName) {
@@ -210,7 +229,7 @@ public final class XmlElement {
         return factory.createXMLStreamReader(new StringReader(xml));
     }
 
-    private static XmlElement read(XMLStreamReader xml) throws XMLStreamException {
+    private static XmlElement read(XMLStreamReader xml, Limits limits) throws XMLStreamException {
         XmlElement document = of("");
         Deque<XmlElement> open = new ArrayDeque<>(List.of(document));
         StringBuilder text = new StringBuilder();
@@ -220,16 +239,17 @@ public final class XmlElement {
         for (; xml.hasNext(); xml.next()) {
             countNames(xml, names);
             if (xml.getEventType() == START_ELEMENT) {
-                if (++count > MAX_ELEMENTS) {
-                    throw new MalformedXml("A document has at most " + MAX_ELEMENTS + " elements.");
+                if (++count > limits.elements()) {
+                    throw new MalformedXml("A document has at most " + limits.elements() + " elements.");
                 }
                 XmlElement child = of(xml.getLocalName().substring(xml.getLocalName().indexOf(':') + 1));
+                child.isNil = hasNil(xml);
                 open.element().add(child);
                 open.push(child);
                 text.setLength(0);
             } else if (xml.getEventType() == END_ELEMENT) {
                 XmlElement closed = open.pop();
-                closed.text = closed.children.isEmpty() ? requireShort(closed.name, text) : "";
+                closed.text = closed.children.isEmpty() ? requireShort(closed.name, text, limits) : "";
             } else if (xml.isCharacters()) {
                 String more = xml.getText();
                 textLength += more.length() + ESCAPE_LENGTH * ESCAPED.countIn(more);
@@ -253,8 +273,17 @@ public final class XmlElement {
         }
     }
 
-    private static String requireShort(String name, StringBuilder text) {
-        if (text.length() > MAX_ONE_TEXT) {
+    private static boolean hasNil(XMLStreamReader xml) {
+        for (int i = 0; i < xml.getAttributeCount(); i++) {
+            if (xml.getAttributeLocalName(i).equals("nil")) {
+                return List.of("true", "1").contains(xml.getAttributeValue(i).strip());
+            }
+        }
+        return false;
+    }
+
+    private static String requireShort(String name, StringBuilder text, Limits limits) {
+        if (text.length() > limits.textLength()) {
             throw new MalformedXml("The text of " + name + " is too long.");
         }
         return text.toString();

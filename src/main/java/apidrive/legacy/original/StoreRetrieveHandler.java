@@ -12,8 +12,10 @@ import apidrive.api.chunks.ClientLeases;
 import apidrive.api.chunks.ReplicaHeader;
 import apidrive.chunk.StoredChunk;
 import apidrive.cluster.replication.ReplicatedChunks;
+import apidrive.cluster.replication.write.WriteResult;
 import apidrive.common.owner.Owner;
 import apidrive.common.wire.Chunk;
+import apidrive.common.wire.Document;
 import apidrive.common.wire.DriveRequest;
 import apidrive.common.wire.Format;
 import apidrive.http.Answer;
@@ -27,8 +29,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 
 /**
- * Stores and returns chunks with the request bodies of the original API Drive. Bodies: {@link apidrive.common.wire};
- * examples: {@code docs/reference/original-api-drive.html}.
+ * Stores and returns chunks with the request bodies of the original API Drive. Bodies: {@link apidrive.common.wire}
+ * and {@link XmlBody}; examples: {@code docs/reference/original-api-drive.html}.
  */
 public final class StoreRetrieveHandler implements Handler {
     private static final String STORE = "/api/drive/store";
@@ -61,9 +63,9 @@ public final class StoreRetrieveHandler implements Handler {
         Chunk chunk = Chunk.of(body.requireData());
         Owner owner = leases.owner(request);
         rateLimit.of(request, owner).admit().run();
-        return ReplicaHeader.storeAnswer(chunks,
-                leases.store(chunk, chunks.writeConcern(body.copies(), body.ack()), owner),
-                ContentNegotiation.type(request));
+        WriteResult stored = leases.store(chunk, chunks.writeConcern(body.copies(), body.ack()), owner);
+        return ReplicaHeader.addTo(answer(ChunkDocuments.stored(stored.info()), ContentNegotiation.type(request)),
+                chunks, stored);
     }
 
     private StoredChunk retrieve(DriveRequest body) {
@@ -75,7 +77,13 @@ public final class StoreRetrieveHandler implements Handler {
     private static Answer retrieved(StoredChunk stored, String mediaType) {
         return stored.offHeap().filter(_ -> mediaType.equals(Format.BSON_TYPE))
                 .map(direct -> Answer.of(HttpServletResponse.SC_OK).body(mediaType + Answer.CHARSET, direct.bson()))
-                .orElseGet(() -> Answer.of(ChunkDocuments.retrieved(stored.chunk().data()), mediaType));
+                .orElseGet(() -> answer(ChunkDocuments.retrieved(stored.chunk().data()), mediaType));
+    }
+
+    private static Answer answer(Document document, String mediaType) {
+        return ContentNegotiation.isXml(mediaType)
+                ? Answer.of(HttpServletResponse.SC_OK).body(mediaType + Answer.CHARSET, XmlBody.write(document))
+                : Answer.of(document, mediaType);
     }
 
     private static DriveRequest read(HttpServletRequest request) throws IOException {
@@ -83,8 +91,12 @@ public final class StoreRetrieveHandler implements Handler {
         if (type == null && request.getContentLengthLong() == 0) {
             throw MALFORMED.because("the body is empty");
         }
+        int length = Bodies.contentLength(request);
+        if (type != null && ContentNegotiation.isXml(type)) {
+            return XmlBody.readRequest(Bodies.read(request.getInputStream(), length, XmlBody.MAX_BYTES));
+        }
         Format format = Optional.ofNullable(type).flatMap(Format::ofMediaType).orElseThrow(
                 () -> ProblemAnswers.wrongType(request));
-        return format.readRequest(Bodies.read(request.getInputStream(), Bodies.contentLength(request), MAX_BYTES));
+        return format.readRequest(Bodies.read(request.getInputStream(), length, MAX_BYTES));
     }
 }

@@ -1,2 +1,2 @@
-/** The protocol of the original API Drive: stores and retrieves single chunks, with bodies in BSON or JSON. */
+/** The protocol of the original API Drive: stores and retrieves single chunks, in BSON, JSON or XML. */
 package apidrive.legacy.original;

@@ -11,6 +11,7 @@ import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
+import apidrive.common.xml.XmlElement;
 import apidrive.testing.Reply;
 import apidrive.testing.TestClient;
 import org.junit.jupiter.api.AfterAll;
@@ -27,6 +28,8 @@ class ContractTest {
     private static final String STORE = "{\"Data\":\"AQID\"}";
     private static final String RETRIEVE = "{\"Id\":\"" + ID + "\"}";
     private static final String UNKNOWN = "{\"Id\":\"4d3158b3-6fd2-473e-8648-1d8b3d0e3987\"}";
+    private static final String NAMESPACES = " xmlns:i=\"http://www.w3.org/2001/XMLSchema-instance\""
+            + " xmlns=\"http://schemas.datacontract.org/2004/07/APIDrive.Contracts\"";
 
     private static TestNode node;
     private static TestClient caller;
@@ -97,6 +100,61 @@ class ContractTest {
                 Format.BSON.write(new Document().with("Id", null).with("Data", new byte[] {1, 2, 3})));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"application/xml", "text/xml"})
+    void stores_and_retrieves_in_xml(String type) {
+        Reply stored = caller.post("/api/drive/store", xml("DriveStoreContract", "<Data>AQID</Data>"),
+                "Content-Type", type + "; charset=utf-8");
+        Reply found = caller.post("/API/Drive/Retrieve/", xml("DriveRetrieveContract", "<Id>" + ID + "</Id>"),
+                "Content-Type", type);
+
+        assertThat(stored.text())
+                .isEqualTo(xml("DriveResponseContract", "<Data i:nil=\"true\" /><Id>" + ID + "</Id>"));
+        assertThat(found.text()).isEqualTo(xml("DriveResponseContract", "<Data>AQID</Data><Id i:nil=\"true\" />"));
+        assertThat(found.header("Content-Type").replace(" ", "")).isEqualTo(type + ";charset=utf-8");
+    }
+
+    @Test
+    void xml_members_ignore_case_white_space_and_unknown_names() {
+        assertThat(storeXml("<Other><Data>AA==</Data></Other><data>\n AQ\n ID\n</data><Id i:nil='true'/>").text())
+                .contains("<Id>" + ID + "</Id>");
+        assertThat(storeXml("<Data i:nil='1'/><ID> {" + ID + "} </ID>").text()).contains("<Data>AQID</Data>");
+        assertThat(storeXml("<Data/>").text()).contains(Chunk.of(new byte[0]).id().toString());
+    }
+
+    @Test
+    void xml_carries_a_full_chunk_and_no_more() {
+        byte[] data = random(Chunk.MAX_BYTES);
+        Base64.Encoder inLines = Base64.getMimeEncoder();
+
+        assertThat(storeXml("<Data>" + inLines.encodeToString(data) + "</Data>").status()).isEqualTo(200);
+        assertThat(storeXml("<Id>" + Chunk.of(data).id() + "</Id>").text())
+                .contains("<Data>" + Base64.getEncoder().encodeToString(data) + "</Data>");
+        assertThat(storeXml("<Data>" + inLines.encodeToString(new byte[65_537]) + "</Data>").status()).isEqualTo(413);
+        assertThat(storeXml("<Data>AQID</Data>" + " ".repeat(XmlBody.MAX_BYTES)).status()).isEqualTo(413);
+        assertThat(storeXml("<Data>AQID</Data>" + "<a/>".repeat(100)).status()).isEqualTo(400);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "<a/>", "<a><Data>AQID</Data>", "<a><Data>AQI</Data></a>", "<a><Id>1</Id></a>",
+        "<a xmlns:i='b'><Data i:nil='true'/></a>", "<a><Data><b>AQID</b></Data></a>",
+        "<a><Data>AQID</Data><Copies>0</Copies></a>", "<!DOCTYPE a [<!ENTITY b 'AQID'>]><a><Data>&b;</Data></a>"})
+    void bad_xml_is_refused_in_xml(String body) {
+        Reply answer = caller.post("/api/drive/store", body, "Content-Type", "application/xml");
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.header("Content-Type")).startsWith("application/xml");
+        assertThat(XmlElement.parse(answer.bytes(), "Error").text("Message")).isPresent();
+    }
+
+    @Test
+    void only_the_routes_of_the_original_answer_in_xml() {
+        assertThat(caller.get("/api/drive/store", "Accept", "text/xml").text()).startsWith("<Error>");
+        assertThat(caller.get("/api/drive/nothing", "Accept", "text/xml").problem()).isEqualTo("not-found");
+        assertThat(caller.put("/api/drive/chunk", new byte[1], "Content-Type", "text/xml").header("Content-Type"))
+                .startsWith("application/json");
+    }
+
     @Test
     void an_id_in_rfc_order_is_found_as_well() {
         ChunkId id = ChunkId.parse(ID).orElseThrow();
@@ -132,7 +190,8 @@ class ContractTest {
         "text/json        | application/json | application/json",
         "application/json | application/bson | application/bson",
         "application/json | text/html        | application/json",
-        "application/json | text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8 | application/json",
+        "application/json | text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8 | application/xml",
+        "application/json | text/xml         | text/xml",
         "application/json | application/bson;q=0.5,text/json;q=0.9 | text/json",
         "application/json | application/bson;q=0,*/* | application/json",
         "Application/JSON; charset=utf-8 | image/png | application/json"})
@@ -213,8 +272,6 @@ class ContractTest {
         assertThat(none.text())
                 .contains("The request contains an entity body but no Content-Type header. The inferred "
                 + "media type 'application/octet-stream' is not supported for this resource.");
-        assertThat(caller.post("/api/drive/store", "<x/>".getBytes(), "Content-Type", "application/xml")
-                .status()).isEqualTo(415);
     }
 
     @Test
@@ -236,6 +293,14 @@ class ContractTest {
                 "apidrive_chunks_damaged_total", "apidrive_http_requests_seconds", "apidrive_http_requests_active",
                 "apidrive_job_steps_total{job=\"expiry\"", "apidrive_job_failures_total{job=\"quota\"");
         assertThat(caller.get("/").text()).contains("API Drive</title>");
+    }
+
+    private static Reply storeXml(String members) {
+        return caller.post("/api/drive/store", xml("DriveStoreContract", members), "Content-Type", "application/xml");
+    }
+
+    private static String xml(String root, String members) {
+        return "<" + root + NAMESPACES + ">" + members + "</" + root + ">";
     }
 
     private static String base64(int bytes) {
