@@ -5,6 +5,7 @@ import static apidrive.testing.TestAccounts.invite;
 import static apidrive.testing.TestClient.concurrently;
 import static apidrive.testing.TestFiles.FILES;
 import static apidrive.testing.TestFiles.random;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import apidrive.app.TestNode;
@@ -66,7 +68,25 @@ class PrivateFilesTest {
     }
 
     @Test
-    void a_compressed_file_needs_fewer_chunks_and_is_read_in_any_range() {
+    void a_space_with_compression_stores_less_and_reads_back_the_same() {
+        TestClient kim = invite(admin, "kim");
+        byte[] log = IntStream.range(0, 50_000).mapToObj("request %d was answered with 200\n"::formatted)
+                .collect(Collectors.joining()).getBytes(UTF_8);
+        kim.put(FILES + "kim/before", log);
+        long plainBytes = storedBytes("kim");
+
+        kim.ok("PUT", "/api/drive/account/spaces/kim", "IsCompressed", true);
+        kim.put(FILES + "kim/after", log);
+
+        assertThat(plainBytes).isGreaterThanOrEqualTo(log.length);
+        assertThat(storedBytes("kim") - plainBytes).isBetween(1L, plainBytes / 10);
+        assertThat(kim.get(FILES + "kim/before").bytes()).isEqualTo(log);
+        assertThat(kim.get(FILES + "kim/after").bytes()).isEqualTo(log);
+        assertThat(node.database().usedBytes("kim")).as("what the quota counts").isEqualTo(2L * log.length);
+    }
+
+    @Test
+    void a_compressed_file_is_read_in_any_range() {
         TestClient zoe = invite(admin, "zoe");
         zoe.ok("PUT", "/api/drive/account/spaces/zoe", "IsCompressed", true);
         int mib = 1 << 20;
@@ -82,9 +102,6 @@ class PrivateFilesTest {
                     assertThat(zoe.with("Range", "bytes=" + from + "-" + (from + 9)).get(FILES + "zoe/log").bytes())
                             .isEqualTo(Arrays.copyOfRange(data, from, Math.min(size, from + 10))));
         }
-        assertThat(node.database().texts("""
-                SELECT pin::text FROM apidrive.pin JOIN directory.content ON pin = content WHERE size = 3145733"""))
-                .hasSizeBetween(2, 8);
         assertThat(ada.json("PUT", "/api/drive/account/spaces/zoe", "Copies", 1).status()).isEqualTo(404);
         assertThat(zoe.ok("GET", "/api/drive/account/spaces/zoe").get("IsCompressed")).contains(true);
     }
@@ -255,6 +272,15 @@ class PrivateFilesTest {
 
     private static long counted(String space) {
         return node.database().usedBytes(space);
+    }
+
+    /** Returns the size of all chunks of a space. */
+    private static long storedBytes(String space) {
+        return node.database().number("""
+                SELECT sum(chunk.size)
+                  FROM directory.space JOIN directory.content USING (space)
+                  JOIN apidrive.pin ON pin.pin = content.content JOIN apidrive.chunk ON chunk.id = pin.chunk
+                 WHERE space.name = ?""", space);
     }
 
     private static boolean isStoredPlain(byte[] data) {
