@@ -78,10 +78,18 @@ final class Shard implements AutoCloseable {
         return results.stream().map(CompletableFuture::join).toList();
     }
 
+    /**
+     * Checks the health of the other instances. A member also registers with the healthy ones: otherwise they would
+     * never learn of it, if the gossip instance were lost before they got its next list.
+     */
     void checkHealth() {
         callAll(instance -> {
             Optional<ShardClient.Reply> reply = send(instance, Message.of("GET", "health", ShardClient.SHORT));
-            instances.setHealth(instance.name(), reply.filter(answer -> answer.status() == 200).isPresent());
+            boolean isHealthy = reply.filter(answer -> answer.status() == 200).isPresent();
+            instances.setHealth(instance.name(), isHealthy);
+            if (isHealthy && isMember()) {
+                files.instances().forEach(name -> registration.announce(name, instance.address()));
+            }
             return reply;
         });
         instances.deleteDead();
