@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,7 @@ import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.NodeId;
+import com.google.common.collect.Sets;
 
 /**
  * Finds objects on other nodes by their hashes. In an open network, where each node has its own directory, it also
@@ -76,33 +78,43 @@ public final class ObjectPeers {
     }
 
     /**
-     * Asks the peers for the object with this hash or root. Throws CHUNK_UNAVAILABLE if it is not found and enough
-     * peers are unreachable that every copy of the root could be on them.
+     * Asks the peers for the object with this hash or root. Throws CHUNK_UNAVAILABLE if it is not found and so many
+     * peers do not answer that every copy of the root could be on them. Before that, it calls those peers directly,
+     * because gossip can take a slow node for dead.
      */
     public Optional<StoredObject> find(String text) {
-        Collection<NodeId> nodes = cluster.reachable();
+        Collection<NodeId> reachable = cluster.reachable();
+        Set<NodeId> silent = Sets.newConcurrentHashSet(cluster.unreachable());
+        Optional<StoredObject> found = ask(reachable, text, silent);
+        if (found.isEmpty() && silent.size() >= copies) {
+            found = ask(List.copyOf(silent), text, silent);
+        }
+        if (found.isEmpty() && silent.size() >= copies) {
+            throw CHUNK_UNAVAILABLE.because(silent.size() + " servers that may have the object do not answer", RETRY);
+        }
+        return found;
+    }
+
+    /** Asks nodes in parallel until one has the object, and records in {@code silent} which do not answer. */
+    private Optional<StoredObject> ask(Collection<NodeId> nodes, String text, Set<NodeId> silent) {
         CompletableFuture<Optional<StoredObject>> first = new CompletableFuture<>();
         AtomicInteger pending = new AtomicInteger(nodes.size());
-        AtomicInteger unreachable = new AtomicInteger(cluster.unreachable().size());
         for (NodeId node : nodes) {
             call(node, FIND, new Document().with("Object", text)).thenApply(ObjectPeers::object)
                     .whenComplete((found, failure) -> {
                 if (failure != null) {
-                    unreachable.incrementAndGet();
+                    silent.add(node);
                 } else if (found.filter(object -> matches(object, text)).isPresent()) {
                     first.complete(found);
+                } else {
+                    silent.remove(node);
                 }
                 if (pending.decrementAndGet() == 0) {
                     first.complete(Optional.empty());
                 }
             });
         }
-        Optional<StoredObject> found = nodes.isEmpty() ? Optional.empty() : await(first);
-        if (found.isEmpty() && unreachable.get() >= copies) {
-            throw CHUNK_UNAVAILABLE.because(unreachable.get() + " servers that may have the object do not answer",
-                    RETRY);
-        }
-        return found;
+        return nodes.isEmpty() ? Optional.empty() : await(first);
     }
 
     private static Optional<StoredObject> object(Document answer) {

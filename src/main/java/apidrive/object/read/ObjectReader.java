@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 import apidrive.chunk.GetResult;
+import apidrive.chunk.StoredChunk;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.Label;
 import apidrive.common.tree.ObjectDigests;
@@ -33,6 +34,8 @@ public final class ObjectReader {
     private static final Duration LABEL_TTL = Duration.ofMinutes(1);
 
     private final ChunkSource chunks;
+    /** Reads the roots of objects that are known to exist. A client can name any id, and gets no such wait. */
+    private final ChunkSource retrying;
     private final TreeNodeCache nodes;
     private final ObjectLookup lookup;
     private final int readAhead;
@@ -47,6 +50,7 @@ public final class ObjectReader {
      */
     public ObjectReader(ChunkSource chunks, ObjectLookup lookup, int readAhead, Executor executor) {
         this.chunks = chunks;
+        this.retrying = new RetryingReader(chunks, () -> true)::results;
         this.nodes = new TreeNodeCache(chunks);
         this.lookup = lookup;
         this.readAhead = readAhead;
@@ -86,13 +90,13 @@ public final class ObjectReader {
      * reading a chunk.
      */
     public OpenObject open(ChunkId id) {
-        return open(id, chunk -> ObjectDigests.of(chunk.data()),
+        return open(id, chunks, chunk -> ObjectDigests.of(chunk.data()),
                 digests -> digests.equals(ObjectDigests.NONE) ? Label.NONE : label(id));
     }
 
     /** Opens an object like {@link #open(ChunkId)}, but neither hashes it nor looks for its label. */
     public OpenObject openTree(ChunkId id) {
-        return open(id, _ -> ObjectDigests.NONE, _ -> Label.NONE);
+        return openTree(id, chunks);
     }
 
     /** Opens a public object that the directory describes. Throws OBJECT_NOT_FOUND or any chunk read error. */
@@ -111,7 +115,7 @@ public final class ObjectReader {
     /** Opens the bytes of an encrypted object as they are stored. Throws like {@link #open(StoredObject)}. */
     public StoredBytes openStored(Digest root, MovedObjects moved) {
         return moved.open(root).orElseGet(() -> {
-            OpenObject stored = openTree(ChunkId.of(root));
+            OpenObject stored = openTree(ChunkId.of(root), retrying);
             if (!stored.object().root().equals(root)) {  // the id is only half of the hash
                 throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
             }
@@ -152,27 +156,37 @@ public final class ObjectReader {
     }
 
     private OpenObject open(StoredObject object, Function<Chunk, ObjectDigests> ofOnlyChunk) {
-        OpenObject open = open(object.id(), ofOnlyChunk, _ -> object.label());
+        OpenObject open = open(object.id(), retrying, ofOnlyChunk, _ -> object.label());
         if (!open.object().equals(object.withUploader(""))) {
             throw OBJECT_NOT_FOUND.because("the stored object differs from the requested one");
         }
         return open;
     }
 
+    private OpenObject openTree(ChunkId id, ChunkSource roots) {
+        return open(id, roots, _ -> ObjectDigests.NONE, _ -> Label.NONE);
+    }
+
     /** {@code ofOnlyChunk} returns the digests of an object of one chunk, which has no root to hold them. */
-    private OpenObject open(ChunkId id, Function<Chunk, ObjectDigests> ofOnlyChunk,
+    private OpenObject open(ChunkId id, ChunkSource roots, Function<Chunk, ObjectDigests> ofOnlyChunk,
             Function<ObjectDigests, Label> label) {
-        GetResult result = chunks.retrieve(List.of(id)).get(id);
-        if (result.refusal().filter(CHUNK_NOT_FOUND::equals).isPresent()) {
-            throw OBJECT_NOT_FOUND.because("there is no object " + id);
-        }
-        Chunk chunk = result.orThrow(id).chunk();
+        StoredChunk stored = readRoot(id, roots);
+        Chunk chunk = stored.chunk();
         TreeNode root = TreeNode.root(TreeShape.STANDARD, chunk);
         ObjectDigests digests = TreeNode.isNode(chunk.data()) ? root.digests() : ofOnlyChunk.apply(chunk);
         StoredObject object = new StoredObject(chunk.digest(), root.bytes(), digests, label.apply(digests));
+        // A root that is no tree node has all bytes, and is not retrieved again.
         ChunkSource source = TreeNode.isNode(chunk.data()) ? chunks
-                : ids -> ids.contains(id) ? Map.of(id, result) : chunks.retrieve(ids);  // the root chunk has all bytes
+                : ids -> ids.contains(id) ? Map.of(id, GetResult.found(stored)) : chunks.retrieve(ids);
         return new OpenObject(object, new ChunkTree(source, root, nodes, readAhead, executor));
+    }
+
+    private static StoredChunk readRoot(ChunkId id, ChunkSource roots) {
+        try {
+            return roots.retrieve(List.of(id)).get(id).orThrow(id);
+        } catch (ProblemException e) {
+            throw e.problem() == CHUNK_NOT_FOUND ? OBJECT_NOT_FOUND.because("there is no object " + id, e) : e;
+        }
     }
 
     /**

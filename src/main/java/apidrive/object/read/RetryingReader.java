@@ -18,6 +18,7 @@ import apidrive.common.problem.ProblemException;
 import apidrive.common.wire.Chunk;
 import apidrive.common.wire.ChunkId;
 import apidrive.common.wire.Digest;
+import com.google.common.collect.Maps;
 
 /** Retrieves chunks of an object that is being read. Retries for a few seconds if servers are busy or down. */
 public final class RetryingReader {
@@ -37,7 +38,12 @@ public final class RetryingReader {
 
     /** Returns up to {@link apidrive.chunk.ChunkStore#MAX_GET} chunks; throws if any cannot be retrieved. */
     Map<ChunkId, Chunk> read(Collection<ChunkId> ids) {
-        Map<ChunkId, Chunk> found = new HashMap<>();
+        return new HashMap<>(Maps.transformValues(results(ids), result -> result.stored().chunk()));
+    }
+
+    /** Reads like {@link #read}, and returns the results of the source. */
+    Map<ChunkId, GetResult> results(Collection<ChunkId> ids) {
+        Map<ChunkId, GetResult> found = new HashMap<>();
         long start = System.nanoTime();
         long pause = FIRST_PAUSE.toMillis();
         while (isWanted.getAsBoolean()) {
@@ -60,12 +66,12 @@ public final class RetryingReader {
     }
 
     /** Adds the retrieved chunks to {@code found}. Returns the first failure, or null if there was none. */
-    private ProblemException retrieve(List<ChunkId> ids, Map<ChunkId, Chunk> found) {
+    private ProblemException retrieve(List<ChunkId> ids, Map<ChunkId, GetResult> found) {
         try {
             ProblemException first = null;
             for (Map.Entry<ChunkId, GetResult> result : chunks.retrieve(ids).entrySet()) {
                 if (result.getValue().refusal().isEmpty()) {
-                    found.put(result.getKey(), result.getValue().stored().chunk());
+                    found.put(result.getKey(), result.getValue());
                 } else if (first == null) {
                     first = result.getValue().failure(result.getKey()).orElseThrow();
                 }

@@ -125,7 +125,9 @@ class EveryProtocolIT {
             for (Stored file : files) {
                 for (String path : file.paths()) {
                     Reply got = web.get(path);
-                    assertThat(got.status()).as("%s at node %d by %s", file.description(), node, path).isEqualTo(200);
+                    assertThat(got.status())
+                            .as(() -> "%s at node %d by %s: %s".formatted(file.description(), node, path, got.text()))
+                            .isEqualTo(200);
                     assertThat(Arrays.equals(got.bytes(), file.data()))
                             .as("%s at node %d by %s", file.description(), node, path).isTrue();
                 }
