@@ -40,11 +40,14 @@ import apidrive.client.login.LoginCommand;
 import apidrive.client.login.LogoutCommand;
 import apidrive.client.storage.StorageCommand;
 import apidrive.client.storage.WebhookCommand;
+import apidrive.common.config.ConfigException;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -81,7 +84,7 @@ public final class ApiDriveCommand {
             new Group("Options"),
             new Group("Connection", "server", "token-file", "writer-token-file", "connections", "timeout",
                     "retry-timeout"),
-            new Group("Output", "json", "quiet", "verbose", "help", "version"));
+            new Group("Output", "json", "quiet", "verbose", "help"));
 
     private ApiDriveCommand() {
     }
@@ -96,6 +99,7 @@ public final class ApiDriveCommand {
         CommandLine commands = new CommandLine(new ApiDriveCommand());
         groupOptions(commands);
         addMore.accept(commands);
+        addHelp(commands);
         commands.registerConverter(ServerUrl.class, text -> convert(text, ServerUrl::parseArgument));
         commands.registerConverter(OutputPath.class, text -> convert(text, OutputPath::parse));
         commands.registerConverter(DrivePath.class, text -> convert(text, DrivePath::parse));
@@ -103,12 +107,17 @@ public final class ApiDriveCommand {
         commands.getCommandSpec().usageMessage().exitCodeList(exitCodes());
         GroupedHelp.groupCommands(commands.getCommandSpec(), EVERYDAY_COMMANDS, MORE_COMMANDS);
         commands.setParameterExceptionHandler(ApiDriveCommand::usageError);
-        commands.setExecutionExceptionHandler((failure, command, parsed) -> {
-            command.getErr().println("apidrive: "
-                    + Table.printable(failure.getMessage() == null ? failure.toString() : failure.getMessage()));
-            return failure instanceof CommandFailure known ? known.exitCode() : ExitCode.FAILED;
-        });
-        return commands;
+        return commands.setExecutionExceptionHandler(ApiDriveCommand::failure);
+    }
+
+    private static int failure(Exception failure, CommandLine command, ParseResult parsed) {
+        if (failure instanceof ConfigException) {
+            command.getErr().println("apidrive: " + failure.getMessage());  // one line for each setting
+            return ExitCode.USAGE;
+        }
+        command.getErr().println("apidrive: "
+                + Table.printable(failure.getMessage() == null ? failure.toString() : failure.getMessage()));
+        return failure instanceof CommandFailure known ? known.exitCode() : ExitCode.FAILED;
     }
 
     private static int usageError(ParameterException error, String[] arguments) {
@@ -131,6 +140,16 @@ public final class ApiDriveCommand {
         command.getErr().println("apidrive: " + Table.printable(message) + " (see '"
                 + command.getCommandSpec().qualifiedName() + " --help')");
         return ExitCode.USAGE;
+    }
+
+    private static void addHelp(CommandLine parent) {
+        for (CommandLine command : parent.getSubcommands().values()) {
+            if (command.getCommandSpec().findOption("help") == null) {
+                command.getCommandSpec().addOption(OptionSpec.builder("-h", "--help").usageHelp(true)
+                        .description("Show this help message and exit.").build());
+            }
+            addHelp(command);
+        }
     }
 
     private static void groupOptions(CommandLine parent) {

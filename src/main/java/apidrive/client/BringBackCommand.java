@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code bring-back}: browses restore points, and restores a file or folder into the running drive. */
-@Command(name = "bring-back", mixinStandardHelpOptions = true, description = {
+@Command(name = "bring-back", description = {
     "Brings back a file or folder from a backup, beside the present one.",
     "It is for administrators, and reads the folder or bucket that the admin page names under Backups. Without POINT, "
             + "it lists the restore points."})

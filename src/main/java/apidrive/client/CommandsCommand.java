@@ -10,7 +10,7 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Option;
 
 /** {@code commands}: lists all commands. Without an option it prints only their names, like the command of SOS. */
-@Command(name = "commands", description = "Lists all commands, one per line.", mixinStandardHelpOptions = true)
+@Command(name = "commands", description = "Lists all commands, one per line.")
 final class CommandsCommand extends Subcommand {
     @Option(names = {"-l", "--long"}, description = "Also say what each command does.")
     private boolean isLong;

@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 
 /** {@code drain}: makes a server move its chunks to other servers. */
 @Command(name = "drain", description = "Moves the chunks of a server to other servers, so that it can be switched "
-        + "off. Same as: state " + StateCommand.DRAINING + ".", mixinStandardHelpOptions = true)
+        + "off. Same as: state " + StateCommand.DRAINING + ".")
 final class DrainCommand extends Subcommand {
     @Mixin
     private AdminOptions admin;

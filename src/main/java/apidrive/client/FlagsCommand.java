@@ -12,8 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code flags}: lists the options of a command. */
-@Command(name = "flags", description = "Lists the options of a command, or the global options, one per line.",
-        mixinStandardHelpOptions = true)
+@Command(name = "flags", description = "Lists the options of a command, or the global options, one per line.")
 final class FlagsCommand extends Subcommand {
     @Parameters(paramLabel = "COMMAND", arity = "0..1", description = "The command.")
     private String command;

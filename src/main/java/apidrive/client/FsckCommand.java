@@ -25,8 +25,7 @@ import picocli.CommandLine.Option;
 @Command(name = "fsck", description = {"Checks that the network has all chunks of a server's files and "
         + "objects, that the pieces on servers are intact, and that the server counts its chunks and slots correctly. "
         + "Prints a line for each fault.",
-        "Exit code 0: no fault is left; 3: faults are left, or a server did not answer."},
-        mixinStandardHelpOptions = true)
+        "Exit code 0: no fault is left; 3: faults are left, or a server did not answer."})
 final class FsckCommand extends Subcommand {
     /** The order matters: repairing files and objects changes pins, which "chunks" then checks. */
     private static final List<String> PARTS = List.of("files", "inline", "objects", "pieces", "chunks", "slots");

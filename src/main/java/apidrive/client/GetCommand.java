@@ -51,8 +51,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code get}: downloads a link, an object, or the files of a manifest. */
 @Command(name = "get", description = {"Downloads a link, an object, or the files of a manifest.",
-        "The link of a folder gives a zip file. To download a path such as drive:/a.pdf, use cp."},
-        mixinStandardHelpOptions = true)
+        "The link of a folder gives a zip file. To download a path such as drive:/a.pdf, use cp."})
 final class GetCommand extends Subcommand {
     @Parameters(paramLabel = "LINK|ROOT|FILE.apidrive", description = "A link from the web page or from share; the "
             + "root of an object on --server or the server of your login; or a manifest.")

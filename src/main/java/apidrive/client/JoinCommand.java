@@ -17,8 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code join}: makes a server join a network. */
-@Command(name = "join", description = "Makes a server join the network of other servers.",
-        mixinStandardHelpOptions = true)
+@Command(name = "join", description = "Makes a server join the network of other servers.")
 final class JoinCommand extends Subcommand {
     private static final Duration TIMEOUT = Duration.ofMinutes(6);  // the server may wait for each of up to 16 URLs
 

@@ -55,8 +55,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "put", description = {
         "Stores files as public chunks for a time, and writes the manifest FILE.apidrive, which get needs.",
         "The chunks are not encrypted, even after a login. To copy a file to your folders, use cp.",
-        "Servers delete the chunks after 30 days without use, by default; --object keeps them."},
-        mixinStandardHelpOptions = true)
+        "Servers delete the chunks after 30 days without use, by default; --object keeps them."})
 final class PutCommand extends Subcommand {
     private static final String MANIFEST = ".apidrive";
     private static final String JOURNAL = ".part";

@@ -15,8 +15,7 @@ import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 
 /** {@code renew}: extends the leases of all copies. */
-@Command(name = "renew", description = "Extends the leases of the chunks of a manifest, on all their servers.",
-        mixinStandardHelpOptions = true)
+@Command(name = "renew", description = "Extends the leases of the chunks of a manifest, on all their servers.")
 final class RenewCommand extends ManifestCommand {
     @Override
     public Integer call() throws InterruptedException {

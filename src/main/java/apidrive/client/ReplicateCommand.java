@@ -43,8 +43,7 @@ import picocli.CommandLine.Parameters;
         "Exit code 0: every chunk has enough copies; 4: a chunk still has too few.",
         "With --daemon, repeats until the process is stopped.",
         "With --all, checks every chunk of each --server, a thousand at a time.",
-        "Without manifests, mirrors SOS blobs between the blob servers; if there are none, works like --all."},
-        mixinStandardHelpOptions = true)
+        "Without manifests, mirrors SOS blobs between the blob servers; if there are none, works like --all."})
 final class ReplicateCommand extends Subcommand {
     private static final int MAX_COPIES = 8;
     private static final Duration MAX_PAUSE = Duration.ofDays(365);

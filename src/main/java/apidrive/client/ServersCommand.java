@@ -20,8 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code servers}: lists the network as a server sees it. */
-@Command(name = "servers", description = "Lists the servers of a network as one of them sees it.",
-        mixinStandardHelpOptions = true)
+@Command(name = "servers", description = "Lists the servers of a network as one of them sees it.")
 final class ServersCommand extends Subcommand {
     private static final String ROW = "%-44s %-12s %-12s %-10s %-8s %14s %6s %8s  %s%n";
     private static final int MAX_PAGES = 10_000;

@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code slots}: shows the used and free slots of a server. */
-@Command(name = "slots", description = "Shows the used and free slots of a server.", mixinStandardHelpOptions = true)
+@Command(name = "slots", description = "Shows the used and free slots of a server.")
 final class SlotsCommand extends Subcommand {
     @Mixin
     private ServerOptions options;

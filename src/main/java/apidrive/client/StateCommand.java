@@ -17,8 +17,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code state}: sets the state of a server in its network. */
-@Command(name = "state", description = "Sets the state of a server in its network. The state survives restarts.",
-        mixinStandardHelpOptions = true)
+@Command(name = "state", description = "Sets the state of a server in its network. The state survives restarts.")
 final class StateCommand implements Callable<Integer> {
     static final String DRAINING = "draining";
     private static final List<String> STATES = List.of("active", "read-only", DRAINING, "left");

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code status}: reports the health of the drive in the words of the admin page. */
-@Command(name = "status", mixinStandardHelpOptions = true, description = {
+@Command(name = "status", description = {
     "Says whether the drive is healthy, and what needs attention.",
     "Also says how many machines may fail.",
     "Exits with 4 if there is a warning, and with 1 if a check is unknown or critical."})

@@ -14,8 +14,7 @@ import picocli.CommandLine.Option;
 
 /** {@code sync-replicas}: makes a server compare its chunks with all peers. */
 @Command(name = "sync-replicas",
-        description = "Makes a server compare its chunks with all peers and fetch missing ones.",
-        mixinStandardHelpOptions = true)
+        description = "Makes a server compare its chunks with all peers and fetch missing ones.")
 final class SyncReplicasCommand extends Subcommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);

@@ -25,8 +25,7 @@ import picocli.CommandLine.ParameterException;
 @Command(name = "verify", description = {"Counts the live copies of the chunks of a manifest.",
         "Exit code 4 if a chunk has too few.",
         "Downloads no chunks and renews no leases, unless a server supports no other check. Counts the copies on "
-                + "all servers of the network, not only on those in the manifest."},
-        mixinStandardHelpOptions = true)
+                + "all servers of the network, not only on those in the manifest."})
 final class VerifyCommand extends ManifestCommand {
     private static final int WORST_SHOWN = 10;
 

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code version}: prints the version of this build. */
-@Command(name = "version", description = "Prints the version of this build.", mixinStandardHelpOptions = true)
+@Command(name = "version", description = "Prints the version of this build.")
 final class VersionCommand extends Subcommand {
     @Option(names = {"-v", "--verbose", "-verbose"}, description = "Also print the Java version and the system.")
     private boolean isVerbose;

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import apidrive.backup.Backups;
 import apidrive.backup.Console;
+import apidrive.backup.ConsoleCommand;
 import apidrive.backup.keys.AdminAccess;
 import apidrive.backup.storage.BackupLocation;
 import apidrive.backup.storage.BackupTarget;
@@ -24,14 +25,14 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 
 /** {@code backup}: adds a restore point to a folder or bucket, or lists or drops restore points. */
-@Command(name = "backup", mixinStandardHelpOptions = true, description = {
+@Command(name = "backup", description = {
     "Backs up a running drive into a folder or bucket.",
     "Each run adds a restore point, and copies only what is new.",
     "Name any full node with --server, as an administrator. Without --server, the command needs the settings of a "
             + "node on this machine (see serve --help), such as --data and --url.",
     "The backup does not contain the master key, and cannot be restored without it.",
     "Exit code 0: the backup is complete; 3: it is not, run the same command again."})
-final class BackupCommand extends NodeCommand {
+final class BackupCommand extends ConsoleCommand {
     @Parameters(paramLabel = "BACKUP", description = BackupLocation.HELP + " It is empty, or has earlier backups.")
     private String backup;
 
@@ -53,7 +54,7 @@ final class BackupCommand extends NodeCommand {
     private Set<Integer> dropped = new HashSet<>();
 
     @Override
-    int run(Console console) throws IOException, InterruptedException {
+    protected int run(Console console) throws IOException, InterruptedException {
         if (keep != null && keep < 1 || Stream.of(keep != null || verifies, lists, !dropped.isEmpty())
                 .filter(isChosen -> isChosen).count() > 1) {
             throw new CommandFailure(ExitCode.USAGE, "--list and --drop stand alone, and --keep is at least 1");

@@ -10,11 +10,10 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 import apidrive.client.cli.DurationConverter;
+import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
-import apidrive.common.config.ConfigException;
 import apidrive.common.name.UserHome;
 import apidrive.common.os.IdleMemory;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -23,8 +22,7 @@ import picocli.CommandLine.ParameterException;
 @Command(name = "demo", description = {
         "Starts a network of several nodes on this machine. Ctrl-C or SIGTERM stops them.",
         "Each node has its own process, address, port and database. With three or more, the drive goes on "
-                + "whichever one you kill. A later demo in the same folder reuses the data."},
-        mixinStandardHelpOptions = true)
+                + "whichever one you kill. A later demo in the same folder reuses the data."})
 final class DemoCommand extends Subcommand {
     private static final int MAX_NODES = 20;
     private static final int MAX_PORT = 65_535;
@@ -85,10 +83,7 @@ final class DemoCommand extends Subcommand {
             DemoMessages.greet(out, plan, demo.nodes(), new DemoDrive(plan, demo.nodes()).prepare(out));
             IdleMemory.release();
             demo.watch(restart, out);
-            return CommandLine.ExitCode.OK;
-        } catch (ConfigException e) {
-            err().println(e.getMessage());
-            return CommandLine.ExitCode.USAGE;
+            return ExitCode.DONE;
         }
     }
 

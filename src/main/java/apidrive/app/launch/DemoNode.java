@@ -135,7 +135,7 @@ final class DemoNode {
                 new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(JAVA_OPTIONS);
         command.addAll(List.of("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"), "-jar",
-                plan.war().toString(), "serve", "--data", folder.toString(), ExitOnEndOfInput.OPTION));
+                plan.war().toString(), "serve", "--data", folder.toString(), ServeCommand.END_WITH_INPUT));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(key -> key.startsWith("APIDRIVE_"));
         process = builder.redirectErrorStream(true)
@@ -155,7 +155,7 @@ final class DemoNode {
             return;
         }
         try {
-            process.getOutputStream().close();  // see ExitOnEndOfInput; Windows has no signal for a clean stop
+            process.getOutputStream().close();  // the node exits; Windows has no signal for a clean stop
         } catch (IOException _) {
             process.destroy();
         }

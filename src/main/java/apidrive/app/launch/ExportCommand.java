@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 import apidrive.backup.Console;
+import apidrive.backup.ConsoleCommand;
 import apidrive.backup.restore.Export;
 import apidrive.backup.storage.BackupLocation;
 import apidrive.client.cli.CommandFailure;
@@ -17,12 +18,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code export}: writes a space as plain folders, without a running node. */
-@Command(name = "export", mixinStandardHelpOptions = true, description = {
+@Command(name = "export", description = {
     "Writes the current files of a space as plain folders, without a running node.",
     "With --backup it reads a backup, and needs --master-key-file. Otherwise it reads the databases in the settings "
         + "of a node (see serve --help), such as --data, or --jdbc-url and --directory-jdbc-url.",
     "Exit code 0: all files are there and verified; 3: the named files are not."})
-final class ExportCommand extends NodeCommand {
+final class ExportCommand extends ConsoleCommand {
     @Parameters(index = "0", paramLabel = "SPACE", description = "The name of an account or group, or public.")
     private String space;
 
@@ -41,7 +42,7 @@ final class ExportCommand extends NodeCommand {
     private List<String> nodes = new ArrayList<>();
 
     @Override
-    int run(Console console) throws IOException {
+    protected int run(Console console) throws IOException {
         if (backup == null ? point != null : !nodes.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "--point needs --backup, and --node excludes it");
         }

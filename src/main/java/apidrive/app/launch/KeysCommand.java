@@ -1,47 +1,54 @@
 package apidrive.app.launch;
 
-import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 import apidrive.backup.keys.KeyReplacement;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.common.config.ConfigReader;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code keys}: replaces the network key and the master key of a running drive, step by step. */
+@Command(name = "keys", synopsisSubcommandLabel = "COMMAND", description = {
+    "Replaces the network key and the master key while the servers run.",
+    "Run all steps on one full node, with its settings. After each, copy the key files to the others."},
+        subcommands = {KeysCommand.Status.class, KeysCommand.Add.class, KeysCommand.Use.class,
+            KeysCommand.Retire.class})
 final class KeysCommand {
-    static final String NAME = "keys";
-    private static final String WITHOUT = "--without";
-    private static final List<Step> STEPS = List.of(
-            new Step("status", "Lists the keys of all servers, and names the next step.", KeyReplacement::status),
-            new Step("add", "Step 1: adds new keys, which servers accept but do not use yet.", KeyReplacement::add),
-            new Step("use", "Step 2: uses the new keys, once all servers have them.", KeyReplacement::use),
-            new Step("retire", "Step 3: removes the old keys, once nothing uses them.", KeyReplacement::retire));
+    /** Steps are classes, because the help would sort methods by name. */
+    private abstract static sealed class Step extends Subcommand {
+        @Option(names = "--without", paramLabel = "URL",
+                description = "A server that gets no new keys, because it is lost or expelled.")
+        private List<String> without = new ArrayList<>();
 
-    private record Step(String name, String description, Function<KeyReplacement, String> action) {
-    }
-
-    /** The command with its subcommands. Each setting of a node is an option. */
-    CommandSpec spec() {
-        CommandSpec keys = CommandSpec.create();  // not runnable, so picocli requires a subcommand
-        keys.name(NAME).mixinStandardHelpOptions(true);
-        keys.usageMessage().description("Replaces the network key and the master key while the servers run.",
-                "Run all steps on one full node, with its settings. After each, copy the key files to the others.");
-        for (Step step : STEPS) {
-            CommandSpec spec = SettingOptions.command(step.name(), step.description());
-            spec.addOption(OptionSpec.builder(WITHOUT).type(String[].class).paramLabel("URL")
-                    .description("A server that gets no new keys, because it is lost or expelled.").build());
-            keys.addSubcommand(step.name(), spec);
+        @Override
+        public Integer call() {
+            KeyReplacement keys = new KeyReplacement(ConfigReader.ofProcess(), without);
+            out().println(switch (this) {
+                case Status _ -> keys.status();
+                case Add _ -> keys.add();
+                case Use _ -> keys.use();
+                case Retire _ -> keys.retire();
+            });
+            return ExitCode.DONE;
         }
-        return keys;
     }
 
-    void run(ParseResult parsed, PrintWriter out) {
-        Step step = STEPS.stream().filter(one -> one.name().equals(parsed.commandSpec().name())).findFirst()
-                .orElseThrow();
-        List<String> without = List.of(parsed.matchedOptionValue(WITHOUT, new String[0]));
-        out.println(step.action().apply(new KeyReplacement(ConfigReader.ofProcess(), without)));
+    @Command(name = "status", description = "Lists the keys of all servers, and names the next step.")
+    static final class Status extends Step {
+    }
+
+    @Command(name = "add", description = "Step 1: adds new keys, which servers accept but do not use yet.")
+    static final class Add extends Step {
+    }
+
+    @Command(name = "use", description = "Step 2: uses the new keys, once all servers have them.")
+    static final class Use extends Step {
+    }
+
+    @Command(name = "retire", description = "Step 3: removes the old keys, once nothing uses them.")
+    static final class Retire extends Step {
     }
 }

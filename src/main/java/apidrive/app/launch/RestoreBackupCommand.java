@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 import apidrive.backup.Console;
+import apidrive.backup.ConsoleCommand;
 import apidrive.backup.restore.BackupRestore;
 import apidrive.backup.storage.BackupLocation;
 import apidrive.client.cli.CommandFailure;
@@ -14,12 +15,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code restore-backup}: builds a new drive from a backup. */
-@Command(name = "restore-backup", mixinStandardHelpOptions = true, description = {
+@Command(name = "restore-backup", description = {
     "Builds a new drive from a backup. Needs the settings of a node that has never started (see serve --help), such "
         + "as --data and --slots, and the drive's master key in DATA/master.key or --master-key-file.",
     "The drive serves no file until the restore has ended.",
     "Exit code 0: all is restored; 3: run the same command again; 4: the drive is open, but lacks the named files."})
-final class RestoreBackupCommand extends NodeCommand {
+final class RestoreBackupCommand extends ConsoleCommand {
     @Parameters(paramLabel = "BACKUP", description = BackupLocation.HELP + " It may be read-only.")
     private String backup;
 
@@ -43,7 +44,7 @@ final class RestoreBackupCommand extends NodeCommand {
     private boolean acceptsMissing;
 
     @Override
-    int run(Console console) throws IOException, InterruptedException {
+    protected int run(Console console) throws IOException, InterruptedException {
         if (nodes < 1) {
             throw new CommandFailure(ExitCode.USAGE, "--nodes is at least 1");
         }

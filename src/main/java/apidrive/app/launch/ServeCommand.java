@@ -1,6 +1,7 @@
 package apidrive.app.launch;
 
-import java.io.PrintWriter;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -9,21 +10,31 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 
 import apidrive.app.jetty.JettyServer;
+import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.common.config.ConfigException;
 import apidrive.common.config.ConfigReader;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.ProtocolName;
 import apidrive.common.config.SettingGroup;
 import apidrive.common.job.JobRunner;
+import apidrive.common.job.Threads;
 import apidrive.common.os.IdleMemory;
 import apidrive.common.problem.HelpPage;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
 /** {@code serve}: starts a node and runs it until the process is stopped. Every setting is an option. */
-final class ServeCommand {
-    private static final int FAILED = 1;
+@Command(name = "serve", description = {
+    "Starts a server, which runs until you stop it.",
+    "It needs no options. For example: apidrive serve --slots 500GiB --port 8081",
+    "Each option can also be set in the environment (APIDRIVE_JDBC_URL for --jdbc-url) or in the properties file "
+            + "(jdbc-url = ...); an option overrides both."}, footer = {
+    "%n'apidrive flags serve' explains them, as does /docs/reference/settings.html.",
+    "That page also links to the settings of older systems and consumer clouds."})
+final class ServeCommand extends Subcommand {
+    static final String END_WITH_INPUT = "--end-with-input";
     /** Libraries that log every step at INFO. The strong references preserve their levels. */
     private static final List<Logger> NOISY_LOGGERS =
             List.of(Logger.getLogger("org.eclipse.jetty"), Logger.getLogger("com.zaxxer.hikari"));
@@ -40,33 +51,26 @@ final class ServeCommand {
     private final Path war;
     private final Path unpacked;
 
+    /** Hidden, because the program exits at once and seems broken if standard input is already closed. */
+    @Option(names = END_WITH_INPUT, hidden = true)
+    private boolean endsWithInput;
+
     ServeCommand(Path war, Path unpacked) {
         this.war = war;
         this.unpacked = unpacked;
     }
 
-    /** The command. Each setting of a node is an option. */
-    CommandSpec spec() {
-        CommandSpec spec = SettingOptions.commandThatListsSettings("serve",
-                "Starts a server, which runs until you stop it.",
-                "It needs no options. For example: apidrive serve --slots 500GiB --port 8081",
-                "Each option can also be set in the environment (APIDRIVE_JDBC_URL for --jdbc-url) or in the "
-                        + "properties file (jdbc-url = ...); an option overrides both.");
-        spec.usageMessage().footer("%n'apidrive flags serve' explains them, as does /docs/reference/settings.html.",
-                "That page also links to the settings of older systems and consumer clouds.");
-        ExitOnEndOfInput.addTo(spec);
-        return spec;
-    }
-
-    /** Runs the parsed command; returns its exit code. */
-    int run(ParseResult parsed) {
+    @Override
+    public Integer call() {
+        ParseResult parsed = spec.commandLine().getParseResult();
         if ("".equals(parsed.matchedOptionValue("--join", (String) null))) {  // as from a shell variable that is unset
-            parsed.commandSpec().commandLine().getErr()
-                    .println("--join is empty; give it a token or URL, or leave it out to start a new drive");
-            return CommandLine.ExitCode.USAGE;
+            err().println("--join is empty; give it a token or URL, or leave it out to start a new drive");
+            return ExitCode.USAGE;
         }
         SettingOptions.apply(parsed);
-        ExitOnEndOfInput.watchIfRequested(parsed);
+        if (endsWithInput) {
+            Threads.start("apidrive-input", ServeCommand::exitAtEndOfInput);
+        }
         NOISY_LOGGERS.forEach(logger -> logger.setLevel(Level.WARNING));
         DEPLOYMENT.setLevel(Level.SEVERE);
         PATHS.setLevel(Level.SEVERE);
@@ -77,25 +81,33 @@ final class ServeCommand {
             server.start();
             IdleMemory.release();
             jobs.start(new IdleMemory());
-            PrintWriter out = parsed.commandSpec().commandLine().getOut();
-            out.println("API Drive serves at " + server.url());
-            config.protocols().ports().forEach((port, protocols) -> out.println("Port " + port + ": "
+            out().println("API Drive serves at " + server.url());
+            config.protocols().ports().forEach((port, protocols) -> out().println("Port " + port + ": "
                     + protocols.stream().map(ProtocolName::text).collect(Collectors.joining(", "))));
             server.join();
-            return CommandLine.ExitCode.OK;
+            return ExitCode.DONE;
         } catch (ConfigException e) {
-            printFailure(parsed, e.getMessage(), SettingGroup.GENERAL_PAGE);
-            return CommandLine.ExitCode.USAGE;
+            printFailure(e.getMessage(), SettingGroup.GENERAL_PAGE);
+            return ExitCode.USAGE;
         } catch (Exception e) {
-            printFailure(parsed, "The server did not start: " + rootMessage(e), HelpPage.FAILED_START);
-            return FAILED;
+            printFailure("The server did not start: " + rootMessage(e), HelpPage.FAILED_START);
+            return ExitCode.FAILED;
         }
     }
 
-    private static void printFailure(ParseResult parsed, String message, String page) {
-        PrintWriter err = parsed.commandSpec().commandLine().getErr();
-        err.println(message);
-        err.println(HelpPage.hint(page));
+    /** The parent process owns the write end of the pipe, which the system closes even after kill -9. */
+    private static void exitAtEndOfInput() {
+        try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+        } catch (IOException _) {
+            // a read error counts as the end of input
+        }
+        System.exit(ExitCode.DONE);
+    }
+
+    private void printFailure(String message, String page) {
+        err().println(message);
+        err().println(HelpPage.hint(page));
     }
 
     private static String rootMessage(Throwable thrown) {

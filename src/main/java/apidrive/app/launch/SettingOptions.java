@@ -9,6 +9,7 @@ import apidrive.common.config.Setting;
 import apidrive.common.config.SettingGroup;
 import apidrive.common.config.SettingName;
 import apidrive.common.config.Settings;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -18,29 +19,35 @@ final class SettingOptions {
     private SettingOptions() {
     }
 
-    /** Returns a command with the options of {@link #addTo}. {@link Program} runs it, not picocli. */
-    static CommandSpec command(String name, String... description) {
-        CommandSpec spec = withoutSettings(name, description);
-        addTo(spec);
-        return spec;
-    }
-
-    /** Returns a command whose help describes the basic settings, and names the other general ones. */
-    static CommandSpec commandThatListsSettings(String name, String... description) {
-        CommandSpec spec = withoutSettings(name, description);
+    /** Returns the command with each setting as an option. Its help describes the basic ones, and names others. */
+    static CommandLine listedIn(Object command) {
+        CommandLine line = new CommandLine(command);
+        CommandSpec spec = line.getCommandSpec();
         List<SettingGroup> general = Stream.of(SettingGroup.values()).filter(SettingGroup::isGeneral).toList();
         general.forEach(group -> group.settings().forEach(setting -> add(spec, setting, setting.meaning())));
         hideTheRest(spec);
         GroupedHelp.groupOptions(spec, optionsOf(SettingGroup.BASICS), general.stream()
                 .filter(group -> group != SettingGroup.BASICS).map(SettingOptions::optionsOf).toList());
-        return spec;
+        return line;
     }
 
-    /** Adds each setting as an option. The help lists only one, so that the command's own options stand out. */
-    static void addTo(CommandSpec spec) {
-        add(spec, Setting.DATA, "The folder of the server. All other settings of serve are options too");
-        hideTheRest(spec);
-        GroupedHelp.groupOptions(spec, List.of(new Group("Options")));
+    /**
+     * Returns the command with each setting as an option of it, or of its subcommands. The help lists only one, so
+     * that the command's own options stand out.
+     */
+    static CommandLine addedTo(Object command) {
+        CommandLine line = new CommandLine(command);
+        for (CommandLine last : line.getSubcommands().isEmpty() ? List.of(line) : line.getSubcommands().values()) {
+            CommandSpec spec = last.getCommandSpec();
+            add(spec, Setting.DATA, "The folder of the server. All other settings of serve are options too");
+            hideTheRest(spec);
+            GroupedHelp.groupOptions(spec, List.of(new Group("Options")));
+        }
+        return line;
+    }
+
+    static boolean areOptionsOf(CommandSpec spec) {
+        return spec.findOption(Setting.JDBC_URL.key()) != null;
     }
 
     /** Sets a system property for each given option. A node reads these before other sources. */
@@ -51,12 +58,6 @@ final class SettingOptions {
                 System.setProperty(setting.systemProperty(), value);
             }
         }
-    }
-
-    private static CommandSpec withoutSettings(String name, String... description) {
-        CommandSpec spec = CommandSpec.wrapWithoutInspection((Runnable) () -> { });
-        spec.name(name).mixinStandardHelpOptions(true).usageMessage().description(description);
-        return spec;
     }
 
     private static void add(CommandSpec spec, Setting setting, String meaning) {

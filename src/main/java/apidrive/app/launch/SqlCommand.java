@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-import apidrive.backup.Console;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.client.cli.Subcommand;
 import apidrive.common.config.ConfigReader;
 import apidrive.postgres.database.ReaderLogin;
 import apidrive.postgres.embedded.ReaderRole;
@@ -16,14 +16,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code sql}: opens psql, runs one query, or prints a connection, always with a role that reads only the views. */
-@Command(name = "sql", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "sql", footerHeading = "%nExamples:%n", description = {
     "Lets you ask about files, changes and rights in SQL, with a role that can read only the views.",
     "Run it on a full node that is running, with that node's settings. It opens psql, or prints the connection if "
         + "psql is not installed. With your own PostgreSQL, first create the role with ops/postgresql/reader.sql; "
         + "its password comes from PGPASSWORD or .pgpass."}, footer = {
     "  apidrive sql --data /var/lib/apidrive",
     "  apidrive sql 'SELECT * FROM apidrive_view.members' > members.csv"})
-final class SqlCommand extends NodeCommand {
+final class SqlCommand extends Subcommand {
     @Parameters(arity = "0..1", paramLabel = "QUERY", description = "Prints its answer as CSV, and needs no psql.")
     private String query;
 
@@ -35,7 +35,7 @@ final class SqlCommand extends NodeCommand {
     private String reader;
 
     @Override
-    int run(Console console) throws IOException, InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         if (isPrinting && query != null) {
             throw new CommandFailure(ExitCode.USAGE, "--print takes no query");
         }

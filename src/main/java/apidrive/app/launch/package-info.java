@@ -8,7 +8,8 @@
  *
  * <p>{@link Demo} runs several servers, whose chunks share one embedded PostgreSQL. Each has its own copy of the
  * directory, and is a process, so that the user can kill it; threads would start faster but could not show a crash.
- * Everything stops with the demo: the servers notice the end of their input ({@code ExitOnEndOfInput}), and a small
+ * Everything stops with the demo: the servers notice the end of their input ({@code --end-with-input}), and a small
  * shell stops PostgreSQL ({@code PostgresGuard}).
  */
 package apidrive.app.launch;
+

@@ -5,12 +5,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 import apidrive.backup.Console;
+import apidrive.backup.ConsoleCommand;
 import apidrive.backup.nextcloud.source.Nextcloud;
 import apidrive.backup.nextcloud.source.Target;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
-import apidrive.client.cli.Report;
-import apidrive.client.cli.Subcommand;
 import apidrive.client.login.ServerOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,14 +17,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code import}: brings the people, files and shares of a Nextcloud into a running drive. */
-@Command(name = "import", mixinStandardHelpOptions = true, description = {
+@Command(name = "import", description = {
     "Brings a whole Nextcloud into the drive, and changes nothing in Nextcloud.",
     "Run it on Nextcloud's machine, as the user of its web server, with an administrator's token of the drive.",
     "Begin with --dry-run. Then run it while Nextcloud is in use, and once more in maintenance mode: each run brings "
             + "what has changed since the last.",
     "An environment variable such as NC_dbhost or NC_datadirectory replaces that value of config.php.",
     "Exit code 0: the drive has all that the report counts; 3: it has not, run the same command again."})
-public final class ImportCommand extends Subcommand {
+public final class ImportCommand extends ConsoleCommand {
     @Parameters(index = "0", paramLabel = "nextcloud", description = "The kind of server.")
     private String kind;
 
@@ -44,25 +43,19 @@ public final class ImportCommand extends Subcommand {
     @Option(names = "--force", description = "Also import from a version other than 30, 31 and 32.")
     private boolean isForced;
 
-    @Option(names = {"-q", "--quiet"}, description = "No progress on stderr, only errors.")
-    private boolean isQuiet;
-
     @Override
-    public Integer call() throws InterruptedException {
+    protected int run(Console console) throws IOException, InterruptedException {
         if (!kind.equals("nextcloud")) {
             throw new CommandFailure(ExitCode.USAGE, "this must be: apidrive import nextcloud FOLDER");
         }
         try (Nextcloud nextcloud = new Nextcloud(folder, Optional.ofNullable(driver), System.getenv());
              Target target = new Target(server.authenticated())) {
-            NextcloudImport run = new NextcloudImport(nextcloud, target, new Console(out(), err(), isQuiet), isForced);
+            NextcloudImport run = new NextcloudImport(nextcloud, target, console, isForced);
             if (isDryRun) {
                 run.dryRun();
                 return ExitCode.DONE;
             }
             return run.run() ? ExitCode.DONE : ExitCode.INCOMPLETE;
-        } catch (IOException e) {
-            throw new CommandFailure(ExitCode.INCOMPLETE,
-                    Report.describe(e) + ". Remove the cause, and run this again.");
         }
     }
 }

@@ -3,7 +3,7 @@ package apidrive.client.crypto;
 import picocli.CommandLine.Command;
 
 /** {@code encryption}: manages encrypted spaces and their keys. */
-@Command(name = "encryption", mixinStandardHelpOptions = true, synopsisSubcommandLabel = "COMMAND", description = {
+@Command(name = "encryption", synopsisSubcommandLabel = "COMMAND", description = {
     "Encrypts a space so that its server cannot read it.",
     "Once a space is unlocked, cp, sync, ls and the other commands encrypt and decrypt its names and contents on this "
     + "computer. If you lose both your encryption password and your recovery key, your files are lost."},

@@ -4,11 +4,9 @@ import java.io.IOException;
 
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** A subcommand of {@code encryption} that calls the server. */
-@Command(mixinStandardHelpOptions = true)
 abstract class KeyCommand extends Subcommand {
     static final String SPACE = "drive:/ for your own space, or drive:@NAME/ for that of a group.";
 

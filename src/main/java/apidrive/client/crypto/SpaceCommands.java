@@ -56,7 +56,7 @@ final class SpaceCommands {
         }
     }
 
-    @Command(name = "lock", mixinStandardHelpOptions = true,
+    @Command(name = "lock",
         description = "Deletes the keys of all encrypted spaces from this computer.")
     static final class Lock extends Subcommand {
         @Override

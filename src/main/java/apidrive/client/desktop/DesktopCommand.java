@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code member}: lends disk space until the process ends or its thread is interrupted. Killing it is safe. */
-@Command(name = "member", mixinStandardHelpOptions = true,
+@Command(name = "member",
     description = {"Lends disk space of this computer to your drive, until you stop it.",
         "The first start asks for your password, registers the member, and saves its identity in DIR. Later starts "
             + "need only --path and --size."})

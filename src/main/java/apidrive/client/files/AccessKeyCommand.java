@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code access-key}: creates a key for S3 clients. */
-@Command(name = "access-key", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "access-key", footerHeading = "%nExamples:%n", description = {
     "Creates an access key for S3 programs.",
     "Prints its id and, only this once, its secret. Your account page lists and deletes keys."}, footer = {
     "  apidrive access-key laptop",

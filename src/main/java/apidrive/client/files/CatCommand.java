@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code cat}: writes files of the drive to standard output. */
-@Command(name = "cat", mixinStandardHelpOptions = true, footerHeading = "%nExample:%n",
+@Command(name = "cat", footerHeading = "%nExample:%n",
     description = "Writes files of the drive to standard output, one after another.",
     footer = "  apidrive cat drive:/logs/today.txt | grep error")
 public final class CatCommand extends Subcommand {

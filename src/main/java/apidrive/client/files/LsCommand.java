@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ls}: lists a folder of the drive. */
-@Command(name = "ls", mixinStandardHelpOptions = true, description = {"Lists files and folders of the drive.",
+@Command(name = "ls", description = {"Lists files and folders of the drive.",
     "Prints the size, the time of the last change and the name. Folders end in a slash."},
     footerHeading = "%nExample:%n", footer = "  apidrive ls drive:/photos")
 public final class LsCommand extends Subcommand {

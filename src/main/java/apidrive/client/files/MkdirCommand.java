@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code mkdir}: creates folders on the drive. */
-@Command(name = "mkdir", mixinStandardHelpOptions = true, footerHeading = "%nExample:%n",
+@Command(name = "mkdir", footerHeading = "%nExample:%n",
     description = "Creates folders on the drive, including missing parents. Existing folders are left unchanged.",
     footer = "  apidrive mkdir drive:/photos/2026")
 public final class MkdirCommand implements Callable<Integer> {

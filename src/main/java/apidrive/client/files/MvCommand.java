@@ -10,7 +10,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code mv}: renames and moves files and folders of the drive. */
-@Command(name = "mv", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "mv", footerHeading = "%nExamples:%n", description = {
     "Renames files and folders of the drive, or moves them.",
     "They go into the target if it is a folder or ends in a slash; otherwise the source gets the name of the target. "
     + "An overwritten file is kept as an earlier version."}, footer = {

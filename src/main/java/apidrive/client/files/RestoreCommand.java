@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code restore}: lists the trash of the drive, and takes files and folders out of it. */
-@Command(name = "restore", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "restore", footerHeading = "%nExamples:%n", description = {
     "Restores files and folders from the trash of the drive.",
     "Without a path, it lists what you can restore, with the time of removal and the old path; what was removed "
     + "together is in one paragraph. The path drive:@NAME/ lists the trash of another space. A folder comes back "

@@ -16,7 +16,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code rm}: removes files and folders of the drive, objects, or SOS blobs. */
-@Command(name = "rm", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "rm", footerHeading = "%nExamples:%n", description = {
     "Moves files and folders to the trash, or deletes them.",
     "In the public space you can remove what you uploaded; an administrator can remove everything."}, footer = {
     "  apidrive rm drive:/photos/cat.jpg",

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code spaces}: lists the spaces of an account with their quotas. */
-@Command(name = "spaces", mixinStandardHelpOptions = true,
+@Command(name = "spaces",
     description = "Lists your space and those of your groups, and how full they are.")
 public final class SpacesCommand extends Subcommand {
     private static final String ROW = "%10s  %10s  %10s  %10s  %s%n";

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code login}: exchanges a password, or the consent in a browser, for a token, and saves the token. */
-@Command(name = "login", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "login", footerHeading = "%nExamples:%n", description = {
     "Logs in to a server, so that other commands need no --server.",
     "Saves a token for this computer, but not your password. Replaces an earlier login."}, footer = {
     "  apidrive login https://drive.example.org",

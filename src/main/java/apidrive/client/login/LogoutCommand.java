@@ -12,7 +12,7 @@ import apidrive.client.http.NodeQuery;
 import picocli.CommandLine.Command;
 
 /** {@code logout}: revokes and deletes the token of the login. */
-@Command(name = "logout", mixinStandardHelpOptions = true,
+@Command(name = "logout",
     description = "Revokes the token of your login, and deletes it from this computer. Locks all encrypted spaces.")
 public final class LogoutCommand extends Subcommand {
     @Override

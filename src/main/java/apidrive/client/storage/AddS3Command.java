@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code storage add-s3}: adds a bucket as a store. */
-@Command(name = "add-s3", mixinStandardHelpOptions = true, description = "Adds an S3 bucket as a store.")
+@Command(name = "add-s3", description = "Adds an S3 bucket as a store.")
 final class AddS3Command extends AddCloudCommand {
     @Option(names = "--url", paramLabel = "URL", required = true, description = "The endpoint, such as "
             + "https://s3.eu-west-1.amazonaws.com.")

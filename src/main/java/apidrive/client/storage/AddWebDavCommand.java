@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code storage add-webdav}: adds a folder of a WebDAV server as a store. */
-@Command(name = "add-webdav", mixinStandardHelpOptions = true, description = "Adds a WebDAV folder as a store.")
+@Command(name = "add-webdav", description = "Adds a WebDAV folder as a store.")
 final class AddWebDavCommand extends AddCloudCommand {
     @Option(names = "--url", paramLabel = "URL", required = true, description = "The folder, which must exist.")
     private String url;

@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code storage policy}: chooses where a space stores its files. */
-@Command(name = "policy", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "policy", footerHeading = "%nExamples:%n", description = {
     "Chooses where your files are stored, and how many losses they survive.",
     "The server then moves them in the background. They stay readable meanwhile."}, footer = {
     "  apidrive storage policy members --copies 2",

@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code storage remove}: begins to remove a store. */
-@Command(name = "remove", mixinStandardHelpOptions = true,
+@Command(name = "remove",
     description = "Removes a store, after the server has moved its pieces to your other stores.")
 final class RemoveCommand extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "The name of the store.")

@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code storage}: says where the files of a space are and whether they are safe. Its subcommands change that. */
-@Command(name = "storage", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n",
+@Command(name = "storage", footerHeading = "%nExamples:%n",
     commandListHeading = "%nCommands:%n", description = "Shows and chooses where your files are stored.",
     subcommands = {PolicyCommand.class, AddS3Command.class, AddWebDavCommand.class, RemoveCommand.class,
         VerifyStoreCommand.class},

@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code storage verify}: asks the server to read all pieces of a store. */
-@Command(name = "verify", mixinStandardHelpOptions = true,
+@Command(name = "verify",
     description = "Tells the server to read all pieces of a store now, and to repair damaged ones.")
 final class VerifyStoreCommand extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "The name of the store, or the URL of a server.")

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code webhook}: lists the webhooks of a space. Its subcommands add and change them. */
-@Command(name = "webhook", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n",
+@Command(name = "webhook", footerHeading = "%nExamples:%n",
     commandListHeading = "%nCommands:%n", description = "Lists the URLs that get events about your files.",
     subcommands = {WebhookCommand.Add.class, WebhookCommand.Test.class, WebhookCommand.Retry.class,
         WebhookCommand.Pause.class, WebhookCommand.Resume.class, WebhookCommand.Remove.class},
@@ -56,7 +56,7 @@ public final class WebhookCommand extends Subcommand {
         return options.server().api("webhooks/" + ServerUrl.encoded(space) + suffix);
     }
 
-    @Command(name = "add", mixinStandardHelpOptions = true,
+    @Command(name = "add",
         description = "Adds a webhook, and prints its id, ARN and secret. The secret is not shown again.")
     static final class Add extends Subcommand {
         @Parameters(index = "0", paramLabel = "FOLDER", description = "The folder or bucket, such as drive:/photos.")
@@ -117,7 +117,7 @@ public final class WebhookCommand extends Subcommand {
         }
     }
 
-    @Command(name = "test", mixinStandardHelpOptions = true, description = "Sends a test message.")
+    @Command(name = "test", description = "Sends a test message.")
     static final class Test extends OfOne {
         @Override
         void run(NodeQuery query, URI webhook) throws InterruptedException {
@@ -129,7 +129,7 @@ public final class WebhookCommand extends Subcommand {
         }
     }
 
-    @Command(name = "retry", mixinStandardHelpOptions = true, description = "Tries a failed delivery again now.")
+    @Command(name = "retry", description = "Tries a failed delivery again now.")
     static final class Retry extends OfOne {
         @Override
         void run(NodeQuery query, URI webhook) throws InterruptedException {
@@ -137,7 +137,7 @@ public final class WebhookCommand extends Subcommand {
         }
     }
 
-    @Command(name = "pause", mixinStandardHelpOptions = true, description = "Lets the events wait.")
+    @Command(name = "pause", description = "Lets the events wait.")
     static final class Pause extends OfOne {
         @Override
         void run(NodeQuery query, URI webhook) throws InterruptedException {
@@ -145,7 +145,7 @@ public final class WebhookCommand extends Subcommand {
         }
     }
 
-    @Command(name = "resume", mixinStandardHelpOptions = true, description = "Ends a pause, and sends what waits.")
+    @Command(name = "resume", description = "Ends a pause, and sends what waits.")
     static final class Resume extends OfOne {
         @Override
         void run(NodeQuery query, URI webhook) throws InterruptedException {
@@ -153,7 +153,7 @@ public final class WebhookCommand extends Subcommand {
         }
     }
 
-    @Command(name = "remove", mixinStandardHelpOptions = true, description = "Deletes a webhook.")
+    @Command(name = "remove", description = "Deletes a webhook.")
     static final class Remove extends OfOne {
         @Override
         void run(NodeQuery query, URI webhook) throws InterruptedException {

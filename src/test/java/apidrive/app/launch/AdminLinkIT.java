@@ -40,7 +40,7 @@ class AdminLinkIT {
         try (WarProcess command = WarProcess.command(folder.resolve("log"), "admin-link", "--jdbc-url",
                 "jdbc:postgresql://127.0.0.1:1/none", "--data", folder.toString())) {
             assertThat(command.awaitExit()).isEqualTo(1);
-            assertThat(command.output()).contains("No link was made. The database did not answer within")
+            assertThat(command.output()).contains("apidrive: The database did not answer within")
                     .doesNotContain("\tat ");
         }
     }

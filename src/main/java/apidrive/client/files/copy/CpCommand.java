@@ -23,7 +23,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code cp}: copies files and folders to the drive, from it, and within it. */
-@Command(name = "cp", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "cp", footerHeading = "%nExamples:%n", description = {
     "Copies files to the drive, from it, or within it.",
     "Paths on the drive begin with drive:/, or with drive:@NAME/ for another space; all others are local.",
     "As with Unix cp, the copies go into "

@@ -22,7 +22,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code find}: searches the names and contents of files. */
-@Command(name = "find", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "find", footerHeading = "%nExamples:%n", description = {
     "Finds files and folders by their names and contents.",
     "Prints the best match first, and below a match in contents its passage. Exits with 1 if nothing is found."},
     footer = {

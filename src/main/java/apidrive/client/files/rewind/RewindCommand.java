@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code rewind}: puts a folder back as it was at an earlier moment. */
-@Command(name = "rewind", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "rewind", footerHeading = "%nExamples:%n", description = {
     "Puts a folder of the drive back as it was at an earlier time.",
     "Names, places and contents go back, and what was created since goes to the trash. The command names what cannot "
     + "come back and what returns into a shared folder, and prints the command that undoes the rewind."}, footer = {

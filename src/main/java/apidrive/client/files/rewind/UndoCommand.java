@@ -24,7 +24,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code undo}: takes back the changes of one actor, with one rewind for each space. */
-@Command(name = "undo", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "undo", footerHeading = "%nExamples:%n", description = {
     "Takes back what one device, key, link or person has changed since a time.",
     "Without ACTOR, it lists those whose changes you may undo. It works in all spaces in which you may do so, and the "
     + "work of others stays. The command names the files that others have changed since, and prints the command "

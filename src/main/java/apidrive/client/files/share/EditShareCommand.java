@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code edit-share}: changes a share in place. */
-@Command(name = "edit-share", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "edit-share", footerHeading = "%nExamples:%n", description = {
     "Changes the rights, end, password or download limit of a share.",
     "A link keeps its address. A new end reopens a share that has ended."}, footer = {
     "  apidrive edit-share ID --password --ends 30d",

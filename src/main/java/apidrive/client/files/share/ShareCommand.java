@@ -17,7 +17,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code share}: shares a file or folder through a link, or with an account or group. */
-@Command(name = "share", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "share", footerHeading = "%nExamples:%n", description = {
     "Shares a file or folder by a link, or with an account or group.",
     "Without options, others can see and download, for as long as the drive allows.",
     "apidrive shares lists your shares, edit-share changes one, and unshare removes it."}, footer = {

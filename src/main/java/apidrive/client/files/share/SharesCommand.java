@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code shares}: lists what a user shares, or what others share with the user. */
-@Command(name = "shares", mixinStandardHelpOptions = true, description = {
+@Command(name = "shares", description = {
     "Lists what you share, or what is shared with you.",
     "Each line has the id of a share, its path, its link or recipient, its rights and its limits."})
 public final class SharesCommand extends Subcommand {

@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code unshare}: removes shares. */
-@Command(name = "unshare", mixinStandardHelpOptions = true,
+@Command(name = "unshare",
     description = "Removes shares and links, and closes public buckets. The files stay as they are.")
 public final class UnshareCommand implements Callable<Integer> {
     @Parameters(paramLabel = "ID", arity = "1..*", description = "The ids that apidrive shares prints.")

@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code sync}: makes a folder on the drive equal to a local one, or the other way round. */
-@Command(name = "sync", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", description = {
+@Command(name = "sync", footerHeading = "%nExamples:%n", description = {
     "Copies what is new or different from one folder to another.",
     "One folder is local, the other is on the drive. Files are compared by their SHA-256. The source never changes. "
     + "Changes in the target are reported and kept; if a file has changed on both sides, both versions are kept.",
