@@ -11,7 +11,6 @@ import apidrive.common.text.Formats;
 public record Console(PrintWriter out, PrintWriter err, boolean isQuiet) {
     public void print(String line) {
         out.println(line);
-        out.flush();
     }
 
     /** Says what the command is doing, unless it is quiet. */
@@ -24,7 +23,6 @@ public record Console(PrintWriter out, PrintWriter err, boolean isQuiet) {
     /** Prints a fault or warning, which may contain the name of a file. */
     public void warn(String line) {
         err.println(Table.printable(line));
-        err.flush();
     }
 
     /** Shows progress in bytes; {@code total} is 0 if it is not known. */

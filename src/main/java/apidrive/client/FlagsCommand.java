@@ -25,7 +25,6 @@ final class FlagsCommand extends Subcommand {
                     + (option.arity().max() == 0 ? "" : "=" + option.paramLabel()) + "\t"
                     + String.join(" ", option.description()).replace("%%", "%"));
         }
-        out.flush();
         return ExitCode.DONE;
     }
 

@@ -61,7 +61,6 @@ final class FsckCommand extends Subcommand {
             }
         }
         out.println(summary());
-        out.flush();
         return found == repaired && unknown == 0 && unreachable.isEmpty() ? ExitCode.DONE : ExitCode.INCOMPLETE;
     }
 
@@ -89,7 +88,6 @@ final class FsckCommand extends Subcommand {
         repaired += isRepaired ? 1 : 0;
         out.println(Table.value(finding, "Kind") + " " + Table.value(finding, "Subject") + ": "
                 + Table.value(finding, "Detail") + (isRepaired ? "; repaired" : ""));
-        out.flush();
     }
 
     private String summary() {

@@ -45,7 +45,6 @@ final class JoinCommand extends Subcommand {
                     out.println(Table.value(server, "Url") + server.text("Id").map(id -> " joined, server "
                     + Table.printable(id)).orElse(" not joined: " + Table.value(server, "Failure"))));
         }
-        out.flush();
         if (joined == urls.size()) {
             return ExitCode.DONE;
         }

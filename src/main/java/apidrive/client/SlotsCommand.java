@@ -27,7 +27,6 @@ final class SlotsCommand extends Subcommand {
                         + "\nfree " + value(slots, "Free") + "\nchunk size " + value(slots, "ChunkSize")
                         + "\nlifetime " + slots.text("Lifetime").flatMap(Durations::parse).map(Durations::text)
                                 .orElse("unknown"));
-        out().flush();
         return ExitCode.DONE;
     }
 

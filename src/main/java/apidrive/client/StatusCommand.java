@@ -38,7 +38,6 @@ final class StatusCommand extends Subcommand {
         out().println(Table.value(health, "Summary"));
         health.documents("Checks").stream().filter(check -> listsAll || !has(check, Result.OK))
                 .forEach(this::print);
-        out().flush();
         if (has(health, Result.OK)) {
             return ExitCode.DONE;
         }

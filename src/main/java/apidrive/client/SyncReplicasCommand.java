@@ -39,10 +39,8 @@ final class SyncReplicasCommand extends Subcommand {
                 status = fetchStatus();
             }
         }
-        out()
-                .println(pendingCopies(status) + " copies are pending, " + Table.value(heal(status), "Failing")
+        out().println(pendingCopies(status) + " copies are pending, " + Table.value(heal(status), "Failing")
                 + " of them failed on the last attempt");
-        out().flush();
         return maxWait == null || isDone(status, before) ? ExitCode.DONE : ExitCode.INCOMPLETE;
     }
 

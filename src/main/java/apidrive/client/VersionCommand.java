@@ -20,7 +20,6 @@ final class VersionCommand extends Subcommand {
                     .println("Runs with Java " + Runtime.version() + " on " + System.getProperty("os.name") + " "
                     + System.getProperty("os.arch"));
         }
-        out().flush();
         return ExitCode.DONE;
     }
 }

@@ -78,7 +78,6 @@ final class DemoCommand extends Subcommand {
                 + " nodes, and may need them: raise --nodes, or name another folder with --data");
         plan.requireFreePorts();
         out.println("Starting " + nodes + (nodes == 1 ? " node" : " nodes") + ", data and logs in " + folder + " ...");
-        out.flush();
         try (Demo demo = Demo.start(plan, out)) {
             DemoMessages.greet(out, plan, demo.nodes(), new DemoDrive(plan, demo.nodes()).prepare(out));
             IdleMemory.release();

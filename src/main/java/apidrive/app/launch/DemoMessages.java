@@ -45,12 +45,10 @@ final class DemoMessages {
                 () -> out.printf("%nThis drive cannot lose a node %s.%n",
                         plan.survivesLoss() ? "yet; the admin page says why" : "and go on; that takes --nodes 3"));
         out.println("Ctrl-C stops everything; the same command starts it again with the same data.");
-        out.flush();
     }
 
     static void printProgress(PrintWriter out, String step) {
         out.println(now() + " " + step);
-        out.flush();
     }
 
     static void printExit(PrintWriter out, DemoNode node, int exitCode, boolean isRestarted) {
@@ -60,12 +58,10 @@ final class DemoMessages {
             out.println("         To start it again, in another terminal: "
                     + node.command().stream().map(ShellWord::of).collect(Collectors.joining(" ")));
         }
-        out.flush();
     }
 
     static void printRestart(PrintWriter out, DemoNode node) {
         out.printf("%s node %d was started again, pid %d%n", now(), node.number(), node.pid());
-        out.flush();
     }
 
     private static String now() {

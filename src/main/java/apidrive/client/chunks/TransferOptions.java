@@ -109,7 +109,6 @@ public final class TransferOptions {
     public void note(String text) {
         if (!isQuiet) {
             err().println(Table.printable(text));
-            err().flush();
         }
     }
 
@@ -119,7 +118,6 @@ public final class TransferOptions {
             progress.hide();
         }
         err().println("apidrive: " + Table.printable(text));
-        err().flush();
     }
 
     public Progress progress(String label, long total, long done) {

@@ -49,7 +49,6 @@ public final class Report {
         exitCode = ExitCode.worse(exitCode, code);
         if (!transfer.isJson()) {
             transfer.out().println(line);
-            transfer.out().flush();
         }
     }
 
@@ -73,7 +72,6 @@ public final class Report {
         if (transfer.isJson()) {
             Document result = new Document().with("Files", files).with("ExitCode", exitCode);
             transfer.out().println(Table.json(result));
-            transfer.out().flush();
         }
         return exitCode;
     }

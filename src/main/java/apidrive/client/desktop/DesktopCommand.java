@@ -67,7 +67,6 @@ public final class DesktopCommand extends Subcommand {
             out.println("lending " + Formats.bytes(size) + " in " + folder + ", " + Formats.bytes(stat.used())
                     + " used" + (stat.capacity() < size ? "; the disk has room for " + Formats.bytes(stat.capacity())
                     : ""));
-            out.flush();
             new ServerLinks(folder, identity, pieces, out).run();
         }
     }

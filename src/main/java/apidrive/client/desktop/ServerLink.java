@@ -152,7 +152,6 @@ final class ServerLink implements Runnable {
         if (!line.equals(lastLine)) {
             lastLine = line;
             out.println(line);
-            out.flush();
         }
     }
 }

@@ -48,7 +48,6 @@ public final class LsCommand extends Subcommand {
                 print(found, out);
             }
         }
-        out.flush();
         return ExitCode.DONE;
     }
 

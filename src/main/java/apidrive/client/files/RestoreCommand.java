@@ -89,7 +89,6 @@ public final class RestoreCommand extends Subcommand {
                     isMoved(item) ? "  (moved, not deleted)" : ""));
             separator = "%n";
         }
-        out.flush();
     }
 
     private void restore(DrivePath path, List<Document> trash, DriveHistory history) throws InterruptedException {
@@ -126,7 +125,6 @@ public final class RestoreCommand extends Subcommand {
                 }
             }
             out().println(Table.printable(old + " is restored as " + old.numbered(number)));
-            out().flush();
         }
     }
 

@@ -36,7 +36,6 @@ final class BrowserSignIn {
                 new CommandFailure(ExitCode.FAILED, query.server() + ": its answer has no usable request"));
         err.println("Open this link in a browser, on any computer, and allow the sign-in:");
         err.println(query.server() + "/account/#program/" + request);
-        err.flush();
         Document poll = new Document().with("RefreshToken", started.text("RefreshToken").orElse(""));
         for (int i = 0; i < MAX_POLLS; i++) {
             Thread.sleep(POLL_INTERVAL);

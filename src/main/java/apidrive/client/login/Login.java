@@ -54,7 +54,6 @@ public record Login(ServerUrl server, String account, String token) {
     public static DriveNodes nodes(ServerUrl server, PrintWriter err) {
         return nodes(server, new DriveNodes.Patience(DriveNodes.MAX_WAIT, note -> {
             err.println(note);
-            err.flush();
         }));
     }
 

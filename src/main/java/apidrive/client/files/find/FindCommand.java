@@ -67,7 +67,6 @@ public final class FindCommand extends Subcommand {
             isComplete &= page.get("IsComplete", Boolean.class).orElse(true);
             page.get("Next").ifPresent(next -> parameters.put("after", next.toString()));
         } while (page.get("Next").isPresent() && found < limit && !out().checkError());
-        out().flush();
         noteStateOfIndex(Table.value(page, "Contents"), found);
         if (!isComplete) {
             throw new CommandFailure(ExitCode.INCOMPLETE, "there may be more results; add words or filters");

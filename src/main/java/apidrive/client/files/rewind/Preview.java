@@ -44,7 +44,6 @@ final class Preview {
                 out.printf(ROW, effect.text(), item.text("From").map(from -> plain(from) + " -> ").orElse(""),
                         plain(after) + (effect == Effect.KEPT ? "  (id " + Table.value(item, "Id") + ")" : ""));
             }
-            out.flush();
             left = items.isEmpty() ? 0 : left - items.size();  // other clients may change the folder meanwhile
         }
     }
@@ -59,7 +58,6 @@ final class Preview {
                 out.println(effect.text() + ": " + count(effect) + " " + effect.description());
             }
         }
-        out.flush();
     }
 
     /** Whether the folder is as it was. */

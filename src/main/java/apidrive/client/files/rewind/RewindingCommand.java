@@ -72,7 +72,6 @@ abstract class RewindingCommand extends Subcommand {
         }
         // Before the wait, because the server goes on if this command is interrupted.
         out().println("to undo: " + command(toUndo(folder, started)));
-        out().flush();
         long skipped = number(awaitEnd(history, folder, started), "Skipped");
         if (skipped > 0) {
             note(skipped + " steps were skipped, because files are locked or have changed; to try them again, run "
@@ -111,7 +110,6 @@ abstract class RewindingCommand extends Subcommand {
 
     final void note(String text) {
         err().println(Table.printable(text));
-        err().flush();
     }
 
     private static long number(Document status, String name) {
