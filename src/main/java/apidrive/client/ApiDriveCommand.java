@@ -64,7 +64,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             AccessKeyCommand.class, StorageCommand.class, WebhookCommand.class, EncryptionCommand.class,
             PutCommand.class, GetCommand.class, VerifyCommand.class, RenewCommand.class, ReplicateCommand.class,
             StatusCommand.class, BringBackCommand.class,
-            SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class, DrainCommand.class,
+            SlotsCommand.class, ServersCommand.class, JoinCommand.class, StateCommand.class,
             SyncReplicasCommand.class, FsckCommand.class, VersionCommand.class, CommandsCommand.class,
             FlagsCommand.class, DesktopCommand.class, GenerateCompletion.class, HelpCommand.class})
 public final class ApiDriveCommand {
@@ -75,7 +75,7 @@ public final class ApiDriveCommand {
     public static final List<Group> MORE_COMMANDS = List.of(
             new Group("Files", "mv", "mkdir", "cat", "find", "get", "restore", "rewind", "undo", "spaces", "logout"),
             new Group("Sharing and keys", "shares", "edit-share", "unshare", "access-key", "webhook", "encryption"),
-            new Group("Servers", "demo", "migrate", "servers", "join-token", "join", "drain", "state", "keys", "sql"),
+            new Group("Servers", "demo", "migrate", "servers", "join-token", "join", "state", "keys", "sql"),
             new Group("Storage and repair", "storage", "member", "slots", "fsck", "sync-replicas"),
             new Group("Recovery and moving", "bring-back", "restore-backup", "export", "import", "directory"),
             new Group("Chunks and manifests", "put", "renew", "verify", "replicate"),

@@ -93,7 +93,7 @@ final class PutCommand extends Subcommand {
             + "With the root, get downloads the file from any server of the network. Writes no manifest.")
     private boolean asObject;
 
-    @Option(names = "--lifetime", paramLabel = "TIME", description = "With --object: how long the object is kept: "
+    @Option(names = "--lifetime", paramLabel = "DURATION", description = "With --object: how long the object is kept: "
             + "seconds, or a duration such as 30d or 12h. Default: until it is deleted.")
     private String lifetime;
 

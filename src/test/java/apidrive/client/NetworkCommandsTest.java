@@ -62,7 +62,8 @@ class NetworkCommandsTest {
         soon().untilAsserted(() -> assertThat(listed(two, "read-only")).contains(one.uri("").toString()));
         assertThat(listed(two, "active")).contains(two.uri("").toString()).doesNotContain(one.uri("").toString());
 
-        assertThat(Cli.run("drain", "--server", one.uri(""), "--token-file", token).out()).isEqualTo("draining\n");
+        assertThat(Cli.run("state", "draining", "--server", one.uri(""), "--token-file", token).out())
+                .isEqualTo("draining\n");
         soon().untilAsserted(() -> assertThat(listed(two, "draining")).contains(one.uri("").toString()));
         assertThat(one.database()
                 .number("SELECT count(*) FROM apidrive_view.audit WHERE action = 'set-state' AND outcome = 'done'"

@@ -53,9 +53,9 @@ final class DemoCommand extends Subcommand {
                     + "short, so that you can watch. Default: ${DEFAULT-VALUE}.")
     private Duration healDelay;
 
-    @Option(names = "--slots", paramLabel = "N", defaultValue = "16384", description = "The capacity of each node, "
-            + "in slots of 64 KiB. Only used slots need disk space. Default: ${DEFAULT-VALUE}, 1 GiB.")
-    private long slots;
+    @Option(names = "--slots", paramLabel = "SLOTS", defaultValue = "1GiB", description = "The capacity of each node, "
+            + "as a size or in slots of 64 KiB. Only used slots need disk space. Default: ${DEFAULT-VALUE}.")
+    private String slots;
 
     @Option(names = "--restart", description = "Restart a node when it exits.")
     private boolean restart;

@@ -19,7 +19,7 @@ import apidrive.common.config.Setting;
  * @param war  the WAR that each node runs
  * @param data the absolute path of the folder for all data and logs
  */
-record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots, Duration healDelay) {
+record DemoPlan(Path war, Path data, int nodes, int port, int zones, String slots, Duration healDelay) {
     /** Database connections of a node: enough for a user or two. */
     static final int POOL = 8;
     private static final int DIRECTORY_POOL = 4;
@@ -77,7 +77,7 @@ record DemoPlan(Path war, Path data, int nodes, int port, int zones, long slots,
         settings.put(Setting.DIRECTORY_POOL, Integer.toString(DIRECTORY_POOL));
         settings.put(Setting.ALLOW_PRIVATE_PEERS, "true");
         settings.put(Setting.HEAL_DELAY, healDelay.toString());
-        settings.put(Setting.SLOTS, Long.toString(slots));
+        settings.put(Setting.SLOTS, slots);
         settings.put(Setting.POOL, Integer.toString(POOL));
         settings.put(Setting.CACHE_BYTES, CACHE);
         return settings;

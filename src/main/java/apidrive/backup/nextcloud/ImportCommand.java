@@ -34,7 +34,7 @@ public final class ImportCommand extends ConsoleCommand {
     @Mixin
     private ServerOptions server;
 
-    @Option(names = "--dry-run", description = "Only print what will arrive and what will not.")
+    @Option(names = {"-n", "--dry-run"}, description = "Only print what will arrive and what will not.")
     private boolean isDryRun;
 
     @Option(names = "--driver", paramLabel = "JAR", description = "The JDBC driver, for MariaDB or MySQL.")

@@ -38,7 +38,8 @@ final class PolicyCommand extends Subcommand {
             + "Default: 1048576.")
     private Long minBytes;
 
-    @Option(names = "--min-age", paramLabel = "TIME", description = "Move only files that are older than this, such "
+    @Option(names = "--min-age", paramLabel = "DURATION",
+            description = "Move only files that are older than this, such "
             + "as 1h or 7d. Default: 1d for pieces on servers, otherwise 0.")
     private String minAge;
 

@@ -365,7 +365,7 @@ class LoginIT {
     @Test
     void a_recipient_adds_files_to_a_folder_without_seeing_it() throws IOException {
         ok("ada", "mkdir", "drive:/inbox");
-        ok("ada", "share", "drive:/inbox", "--with", "bob", "--only-add");
+        ok("ada", "share", "drive:/inbox", "--with", "bob", "--rights", "add");
 
         ok("bob", "cp", file("letter"), "drive:@ada/inbox/");
 

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     "Without options, others can see and download, for as long as the drive allows.",
     "apidrive shares lists your shares, edit-share changes one, and unshare removes it."}, footer = {
     "  apidrive share drive:/cat.jpg --password --ends 7d --max-downloads 3",
-    "  apidrive share drive:/inbox --only-add",
+    "  apidrive share drive:/inbox --rights add",
     "  apidrive share drive:/plans --with team --rights read,add,change"})
 public final class ShareCommand extends Subcommand {
     @Parameters(paramLabel = "PATH", description = "The file or folder, such as drive:/photos.")

@@ -25,11 +25,8 @@ final class ShareTerms {
     private CommandSpec spec;
 
     @Option(names = "--rights", paramLabel = "RIGHT", split = ",", description = "Any of see, read, add, change and "
-            + "delete.")
+            + "delete. With add alone, others can put files into a folder, but not see what is in it.")
     private List<String> rights;
-
-    @Option(names = "--only-add", description = "Let others add files to the folder, but not see what is in it.")
-    private boolean isOnlyAdd;
 
     @Option(names = "--ends", paramLabel = "TIME", description = "When the share ends: after a duration such as 7d "
             + "or 12h, at a time such as 2030-01-31T18:00Z, or never.")
@@ -55,12 +52,9 @@ final class ShareTerms {
 
     /** Returns a request with the members for the options that are given. Asks no question. */
     Document withoutPassword() {
-        if (isOnlyAdd && rights != null) {
-            throw new ParameterException(spec.commandLine(), "use either --only-add or --rights");
-        }
         Document request = new Document();
-        if (isOnlyAdd || rights != null) {
-            request.with("Rights", isOnlyAdd ? List.of("add") : rights);
+        if (rights != null) {
+            request.with("Rights", rights);
         }
         if (ends != null) {
             request.with("EndsAt", ends.equals(NEVER) ? null : end().toString());
