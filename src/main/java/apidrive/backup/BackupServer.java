@@ -145,6 +145,6 @@ final class BackupServer implements BackupSource, AutoCloseable {
     }
 
     private URI route(String path) {
-        return node.server().backup(path);
+        return node.server().admin("backup/" + path);
     }
 }

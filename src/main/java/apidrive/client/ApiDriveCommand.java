@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import apidrive.client.cli.CommandFailure;
-import apidrive.client.cli.DurationConverter;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.GroupedHelp;
 import apidrive.client.cli.GroupedHelp.Group;
@@ -41,6 +40,7 @@ import apidrive.client.login.LogoutCommand;
 import apidrive.client.storage.StorageCommand;
 import apidrive.client.storage.WebhookCommand;
 import apidrive.common.config.ConfigException;
+import apidrive.common.wire.Durations;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -103,7 +103,8 @@ public final class ApiDriveCommand {
         commands.registerConverter(ServerUrl.class, text -> convert(text, ServerUrl::parseArgument));
         commands.registerConverter(OutputPath.class, text -> convert(text, OutputPath::parse));
         commands.registerConverter(DrivePath.class, text -> convert(text, DrivePath::parse));
-        commands.registerConverter(Duration.class, new DurationConverter());
+        commands.registerConverter(Duration.class, text -> Durations.parseOrSeconds(text).orElseThrow(() ->
+                new TypeConversionException("'" + text + "' is not a duration such as " + Durations.EXAMPLES)));
         commands.getCommandSpec().usageMessage().exitCodeList(exitCodes());
         GroupedHelp.groupCommands(commands.getCommandSpec(), EVERYDAY_COMMANDS, MORE_COMMANDS);
         commands.setParameterExceptionHandler(ApiDriveCommand::usageError);

@@ -51,7 +51,7 @@ final class BringBackCommand extends Subcommand {
         LocalArguments.require(spec, "a path begins with the name of its space, as in ada/plan.txt");
         NodeQuery node = options.authenticated();
         if (point == null) {
-            node.get(node.server().restorePoints("")).documents("Points").forEach(found ->
+            node.get(node.server().admin("restore-points")).documents("Points").forEach(found ->
                     print(found, "Bytes", "Time", "restore point " + Table.value(found, "Point")));
         } else if (lists || path.isEmpty()) {
             list(node);
@@ -64,7 +64,7 @@ final class BringBackCommand extends Subcommand {
     private void list(NodeQuery node) throws InterruptedException {
         String folder = path.isEmpty() || path.endsWith("/") ? path : path + "/";
         for (Optional<String> from = Optional.of(""); from.isPresent();) {
-            Document page = node.get(node.server().restorePoints("/" + point + "/files?path="
+            Document page = node.get(node.server().admin("restore-points/" + point + "/files?path="
                     + URLEncoder.encode(folder, UTF_8) + "&from=" + URLEncoder.encode(from.get(), UTF_8)));
             page.documents("Entries")
                     .forEach(entry -> print(entry, "Size", "ModifiedAt", folder + Table.value(entry, "Name")));
@@ -73,14 +73,14 @@ final class BringBackCommand extends Subcommand {
     }
 
     private int restore(NodeQuery node) throws InterruptedException {
-        Optional<String> id = node.send("POST", node.server().restorePoints("/" + point + "/restores"),
+        Optional<String> id = node.send("POST", node.server().admin("restore-points/" + point + "/restores"),
                 new Document().with("Path", path).with("Into", into)).text("Id");
         Document state = new Document();
         try (Progress progress = new Progress(err(), false, Progress.isTerminal(), "bring-back", 0, 0)) {
             do {
                 Thread.sleep(POLL_MILLIS);
                 long before = state.number("Bytes").orElse(0);
-                state = node.get(node.server().restorePoints("/restores")).documents("Restores")
+                state = node.get(node.server().admin("restore-points/restores")).documents("Restores")
                         .stream().filter(found -> found.text("Id").equals(id)).findAny().orElseThrow(() ->
                                 new CommandFailure(ExitCode.FAILED, "the server no longer knows this restore"));
                 progress.advance(state.number("Bytes").orElse(0) - before);

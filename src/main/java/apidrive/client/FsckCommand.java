@@ -15,7 +15,7 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Progress;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
-import apidrive.client.login.AdminOptions;
+import apidrive.client.login.ServerOptions;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +35,7 @@ final class FsckCommand extends Subcommand {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);  // enough to repair every item of a page
 
     @Mixin
-    private AdminOptions admin;
+    private ServerOptions server;
 
     @Option(names = "--repair",
             description = "Repair what can be repaired. The server makes missing copies soon afterwards.")
@@ -54,7 +54,7 @@ final class FsckCommand extends Subcommand {
     public Integer call() throws InterruptedException {
         PrintWriter out = out();
         try (Progress progress = new Progress(err(), isQuiet, Progress.isTerminal(),
-                "fsck " + admin.server(), PARTS.size(), Progress.PLAIN_COUNT)) {
+                "fsck " + server.server(), PARTS.size(), Progress.PLAIN_COUNT)) {
             for (String part : PARTS) {
                 check(part, out);
                 progress.advance(1);
@@ -67,16 +67,16 @@ final class FsckCommand extends Subcommand {
     private void check(String part, PrintWriter out) throws InterruptedException {
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
-            Document page = admin.fsck(new Document().with("Part", part).with("After", after.get())
-                    .with("Repair", repairs), TIMEOUT);
+            Document page = server.admin("POST", "fsck", new Document().with("Part", part)
+                    .with("After", after.get()).with("Repair", repairs), TIMEOUT);
             checked.merge(COUNTED.getOrDefault(part, part), count(page, "Checked"), Long::sum);
             unknown += count(page, "Unknown");
             page.documents("Findings").forEach(finding -> print(finding, out));
             List<?> silent = page.get("Unreachable", List.class).orElse(List.of());
-            silent.forEach(server -> unreachable.add(Table.printable(server.toString())));
+            silent.forEach(url -> unreachable.add(Table.printable(url.toString())));
             Optional<String> next = page.text("Next");
             if (next.equals(after)) {
-                throw new CommandFailure(ExitCode.FAILED, admin.server() + ": it repeats the same page");
+                throw new CommandFailure(ExitCode.FAILED, server.server() + ": it repeats the same page");
             }
             after = next;
         }

@@ -8,7 +8,7 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
 import apidrive.client.http.ServerUrl;
-import apidrive.client.login.AdminOptions;
+import apidrive.client.login.ServerOptions;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import picocli.CommandLine.Command;
@@ -26,24 +26,24 @@ final class JoinCommand extends Subcommand {
     private List<ServerUrl> urls;
 
     @Mixin
-    private AdminOptions admin;
+    private ServerOptions server;
 
     @Option(names = "--json", description = "Print the answer as JSON.")
     private boolean isJson;
 
     @Override
     public Integer call() throws InterruptedException {
-        Document answer = admin.send("POST", "join",
+        Document answer = server.admin("POST", "network/join",
                 new Document().with("Urls", urls.stream().map(ServerUrl::toString).toList()), TIMEOUT);
         List<Document> servers = answer.documents("Servers");
-        long joined = servers.stream().filter(server -> server.get("Id").isPresent()).count();
+        long joined = servers.stream().filter(one -> one.get("Id").isPresent()).count();
         PrintWriter out = out();
         if (isJson) {
             out.println(Format.toJson(answer));
         } else {
-            servers.forEach(server ->
-                    out.println(Table.value(server, "Url") + server.text("Id").map(id -> " joined, server "
-                    + Table.printable(id)).orElse(" not joined: " + Table.value(server, "Failure"))));
+            servers.forEach(one ->
+                    out.println(Table.value(one, "Url") + one.text("Id").map(id -> " joined, server "
+                    + Table.printable(id)).orElse(" not joined: " + Table.value(one, "Failure"))));
         }
         if (joined == urls.size()) {
             return ExitCode.DONE;

@@ -8,7 +8,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
-import apidrive.client.login.AdminOptions;
+import apidrive.client.login.ServerOptions;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,14 +34,14 @@ final class StateCommand extends Subcommand {
     private String state;
 
     @Mixin
-    private AdminOptions admin;
+    private ServerOptions server;
 
     @Override
     public Integer call() throws InterruptedException {
         if (!STATES.contains(state)) {
             throw new CommandFailure(ExitCode.USAGE, "the state must be one of " + String.join(", ", STATES));
         }
-        Document answer = admin.send("PUT", "state", new Document().with("State", state), TIMEOUT);
+        Document answer = server.admin("PUT", "network/state", new Document().with("State", state), TIMEOUT);
         out().println(Table.value(answer, "State"));
         return ExitCode.DONE;
     }

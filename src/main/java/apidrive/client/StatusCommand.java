@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
-import apidrive.client.login.AdminOptions;
+import apidrive.client.login.ServerOptions;
 import apidrive.common.health.Result;
 import apidrive.common.text.Phrases;
 import apidrive.common.text.UpperCase;
@@ -26,14 +26,14 @@ final class StatusCommand extends Subcommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Mixin
-    private AdminOptions admin;
+    private ServerOptions server;
 
     @Option(names = "--all", description = "Also list the checks that have passed.")
     private boolean listsAll;
 
     @Override
     public Integer call() throws InterruptedException {
-        Document health = admin.health(TIMEOUT);
+        Document health = server.admin("GET", "health", new Document(), TIMEOUT);
         out().println(Phrases.sentence(Table.value(health, "Headline")));
         out().println(Table.value(health, "Summary"));
         health.documents("Checks").stream().filter(check -> listsAll || !has(check, Result.OK))
@@ -51,7 +51,7 @@ final class StatusCommand extends Subcommand {
         out().printf("%n%s: %s%n", UpperCase.of(Table.value(check, "Result")), Table.value(check, "Reason"));
         if (!has(check, Result.OK)) {
             out().println("  " + Table.value(check, "Advice"));
-            out().println("  What to do: " + admin.server() + "/docs/operate/health.html#"
+            out().println("  What to do: " + server.server() + "/docs/operate/health.html#"
                     + Table.value(check, "Name"));
         }
         out().printf("  Checked%s %s ago (%s).%n", Table.printable(where),

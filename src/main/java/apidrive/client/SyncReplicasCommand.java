@@ -6,7 +6,7 @@ import java.util.List;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.cli.Table;
-import apidrive.client.login.AdminOptions;
+import apidrive.client.login.ServerOptions;
 import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +21,7 @@ final class SyncReplicasCommand extends Subcommand {
     private static final Document NOTHING = new Document();
 
     @Mixin
-    private AdminOptions admin;
+    private ServerOptions server;
 
     @Option(names = "--wait", paramLabel = "DURATION", description = "Wait this long for the server to sync with all "
             + "reachable peers and make all copies. Exit code 3 if it takes longer.")
@@ -30,7 +30,7 @@ final class SyncReplicasCommand extends Subcommand {
     @Override
     public Integer call() throws InterruptedException {
         List<String> before = lastSyncs(fetchStatus());
-        admin.send("POST", "sync", NOTHING, TIMEOUT);
+        server.admin("POST", "network/sync", NOTHING, TIMEOUT);
         Document status = fetchStatus();
         if (maxWait != null) {
             long start = System.nanoTime();
@@ -45,7 +45,7 @@ final class SyncReplicasCommand extends Subcommand {
     }
 
     private Document fetchStatus() throws InterruptedException {
-        return admin.send("GET", "repair", NOTHING, TIMEOUT);
+        return server.admin("GET", "network/repair", NOTHING, TIMEOUT);
     }
 
     private static boolean isDone(Document status, List<String> before) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-import apidrive.client.cli.DurationConverter;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.common.name.UserHome;
@@ -48,7 +47,7 @@ final class DemoCommand extends Subcommand {
             description = "The folder for all data and logs. Default: ~/.apidrive/demo.")
     private Path data;
 
-    @Option(names = "--heal-delay", paramLabel = "DURATION", defaultValue = "30s", converter = DurationConverter.class,
+    @Option(names = "--heal-delay", paramLabel = "DURATION", defaultValue = "30s",
             description = "How long a node may be dead before its chunks are copied elsewhere; "
                     + "short, so that you can watch. Default: ${DEFAULT-VALUE}.")
     private Duration healDelay;

@@ -3,9 +3,10 @@ package apidrive.app.launch;
 import apidrive.backup.keys.AdminAccess;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
-import apidrive.client.login.AdminOptions;
+import apidrive.client.login.ServerOptions;
 import apidrive.client.login.SessionOptions;
 import apidrive.common.config.ConfigReader;
+import apidrive.common.wire.Document;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Option;
     "Run it on a full node, with the same settings as that node; or anywhere with --server, as an administrator."})
 final class JoinTokenCommand extends Subcommand {
     @Mixin
-    private AdminOptions admin;
+    private ServerOptions server;
 
     @Mixin
     private SessionOptions session;
@@ -26,9 +27,13 @@ final class JoinTokenCommand extends Subcommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        out().println(spec.commandLine().getParseResult().hasMatchedOption("--server")
-                ? admin.joinToken(isForStorage, session)
-                : AdminAccess.joinToken(ConfigReader.ofProcess(), isForStorage));
+        if (spec.commandLine().getParseResult().hasMatchedOption("--server")) {
+            Document role = new Document().with("Role", isForStorage ? "storage" : "full");
+            session.run(server.authenticated(), query -> out().println(
+                    query.send("POST", server.server().admin("join-tokens"), role).text("Token").orElse("")));
+        } else {
+            out().println(AdminAccess.joinToken(ConfigReader.ofProcess(), isForStorage));
+        }
         return ExitCode.DONE;
     }
 }

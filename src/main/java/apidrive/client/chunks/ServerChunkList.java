@@ -32,7 +32,7 @@ public final class ServerChunkList {
         if (isAtEnd) {
             return Optional.empty();
         }
-        Document page = query.get(server.chunks(after));
+        Document page = query.get(server.admin("chunks?limit=1000&after=" + after));
         List<?> chunks = page.get("Chunks", List.class).orElseThrow(this::unreadable);
         ManifestBuilder builder = new ManifestBuilder(server.toString());
         int order = 0;

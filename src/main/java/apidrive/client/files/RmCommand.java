@@ -8,6 +8,7 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.Subcommand;
 import apidrive.client.http.Http;
 import apidrive.client.http.NodeQuery;
+import apidrive.client.http.ServerUrl;
 import apidrive.common.wire.ChunkId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,7 +78,8 @@ public final class RmCommand extends Subcommand {
 
     private int deleteBlobs() throws InterruptedException {
         NodeQuery query = drive.authenticated();
-        return drive.forEach(paths, id -> query.delete(drive.server().blob(id), Map.of()));
+        return drive.forEach(paths, id -> query.delete(drive.server().admin("sos/" + ServerUrl.encoded(id)),
+                Map.of()));
     }
 
     private void deleteObject(String text) throws InterruptedException {

@@ -169,44 +169,9 @@ public record ServerUrl(URI base) {
         return at(API + "/servers");
     }
 
-    /** The admin route that lists the chunks after this id; an empty id gives the first page. */
-    public URI chunks(String after) {
-        return at("/api/admin/chunks?limit=1000&after=" + after);
-    }
-
-    /** The admin route of an SOS blob. */
-    public URI blob(String id) {
-        return at("/api/admin/sos/" + encoded(id));
-    }
-
-    /** The admin route that reports the health of the drive. */
-    public URI driveHealth() {
-        return at("/api/admin/health");
-    }
-
-    /** The admin route of the consistency check. */
-    public URI fsck() {
-        return at("/api/admin/fsck");
-    }
-
-    /** The admin route that creates join tokens. */
-    public URI joinTokens() {
-        return at("/api/admin/join-tokens");
-    }
-
-    /** An admin route for the network; {@code path} has no leading slash. */
-    public URI network(String path) {
-        return at("/api/admin/network/" + path);
-    }
-
-    /** An admin route for backups; {@code path} has no leading slash. */
-    public URI backup(String path) {
-        return at("/api/admin/backup/" + path);
-    }
-
-    /** {@code rest} is empty, or an encoded path that begins with a slash. */
-    public URI restorePoints(String rest) {
-        return at("/api/admin/restore-points" + rest);
+    /** An admin route; {@code path} is encoded, has no slash before it, and may have a query. */
+    public URI admin(String path) {
+        return at("/api/admin/" + path);
     }
 
     /** The route that returns the settings of the server's network. */

@@ -11,6 +11,7 @@ import apidrive.client.http.Http;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.ServerUrl;
 import apidrive.client.http.Tokens;
+import apidrive.common.wire.Document;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -66,7 +67,7 @@ public class ServerOptions {
     }
 
     /** Throws a {@link CommandFailure} if the command has no token for its server. */
-    Tokens requiredTokens() {
+    private Tokens requiredTokens() {
         if (!hasToken()) {
             throw new CommandFailure(ExitCode.USAGE, "run apidrive login " + server() + " first, or name the file of "
                     + "a token with --token-file");
@@ -82,6 +83,12 @@ public class ServerOptions {
     /** Calls routes that need a token. Throws a {@link CommandFailure} if there is none. */
     public NodeQuery authenticated() {
         return new NodeQuery(server(), requiredTokens()).via(nodes());
+    }
+
+    /** Calls an admin route, which concerns the server itself, so that no other node may answer. */
+    public Document admin(String method, String path, Document body, Duration timeout) throws InterruptedException {
+        return new NodeQuery(server(), requiredTokens(), timeout, Optional.empty())
+                .send(method, server().admin(path), body);
     }
 
     public Http http() {
