@@ -3,7 +3,6 @@ package apidrive.app;
 import static apidrive.common.problem.Problem.FORBIDDEN;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 
 import apidrive.api.admin.drive.MasterKeyResource;
@@ -16,7 +15,6 @@ import apidrive.cluster.membership.member.MemberTable;
 import apidrive.cluster.transport.PeerRoute;
 import apidrive.common.config.KeyRing;
 import apidrive.common.job.JobRunner;
-import apidrive.common.wire.NodeId;
 import apidrive.directory.base.secret.MasterKey;
 import apidrive.directory.dumps.key.KeyStatus;
 import apidrive.directory.dumps.key.ReencryptionJob;
@@ -75,13 +73,7 @@ final class KeyModule {
     }
 
     private List<String> servers() {
-        List<String> urls = new ArrayList<>();
-        List<Member> page = members.page(NodeId.LOWEST, MemberTable.MAX_PAGE);
-        while (!page.isEmpty()) {
-            page.stream().map(Member::profile).filter(profile -> profile.declared() != AnnouncedState.LEFT)
-                    .forEach(profile -> urls.add(profile.url().toString()));
-            page = members.page(page.getLast().id(), MemberTable.MAX_PAGE);
-        }
-        return urls;
+        return members.all().map(Member::profile).filter(profile -> profile.declared() != AnnouncedState.LEFT)
+                .map(profile -> profile.url().toString()).toList();
     }
 }

@@ -138,16 +138,9 @@ public final class ServersResource {
         return near.get(zone, name -> {
             long seed = today() * 31 + name.hashCode() * 0x9E3779B97F4A7C15L + membership.id().low();
             Neighbourhood neighbourhood = new Neighbourhood(name, seed, MAX_NEAR, MAX_LINKS);
-            NodeId after = NodeId.LOWEST;
-            while (true) {
-                List<Member> page = membership.table().page(after, MemberTable.MAX_PAGE);
-                page.stream().filter(Member::reachable)
-                        .forEach(member -> neighbourhood.offer(member.id(), member.profile().zone()));
-                if (page.size() < MemberTable.MAX_PAGE) {
-                    return neighbourhood.chosen();
-                }
-                after = page.getLast().id();
-            }
+            membership.table().all().filter(Member::reachable)
+                    .forEach(member -> neighbourhood.offer(member.id(), member.profile().zone()));
+            return neighbourhood.chosen();
         });
     }
 

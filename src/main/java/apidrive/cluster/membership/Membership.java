@@ -20,7 +20,6 @@ import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.Announcement;
 import apidrive.cluster.membership.member.AnnouncementPolicy;
 import apidrive.cluster.membership.member.LoadReport;
-import apidrive.cluster.membership.member.Member;
 import apidrive.cluster.membership.member.MemberTable;
 import apidrive.cluster.membership.member.Profile;
 import apidrive.cluster.membership.member.RejectionCounts;
@@ -314,17 +313,7 @@ public final class Membership implements AutoCloseable {
     }
 
     private boolean isAlone() {
-        NodeId after = NodeId.LOWEST;
-        while (true) {
-            List<Member> page = table.page(after, MemberTable.MAX_PAGE);
-            if (page.stream().anyMatch(member -> member.reachable() && !member.id().equals(id()))) {
-                return false;
-            }
-            if (page.size() < MemberTable.MAX_PAGE) {
-                return true;
-            }
-            after = page.getLast().id();
-        }
+        return table.all().noneMatch(member -> member.reachable() && !member.id().equals(id()));
     }
 
     private synchronized void announce(AnnouncedState state) {

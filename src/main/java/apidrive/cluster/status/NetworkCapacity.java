@@ -2,18 +2,15 @@ package apidrive.cluster.status;
 
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import apidrive.chunk.ChunkService;
 import apidrive.chunk.Slots;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.member.LoadReport;
 import apidrive.cluster.membership.member.Member;
-import apidrive.cluster.membership.member.MemberTable;
 import apidrive.cluster.replication.replica.ClusterView;
 import apidrive.common.config.NodeConfig;
 import apidrive.common.wire.NodeId;
@@ -37,7 +34,7 @@ public record NetworkCapacity(Membership membership, ClusterView view, ChunkServ
     /** Returns the slots of each reachable node, as reported a few seconds ago. */
     public static Map<NodeId, Slots> slotsByNode(Membership membership) {
         Map<NodeId, Slots> slots = new HashMap<>();
-        members(membership).filter(Member::reachable).forEach(member -> {
+        membership.table().all().filter(Member::reachable).forEach(member -> {
             LoadReport load = member.id().equals(membership.id()) ? membership.loadReport()
                     : member.loadReport().orElse(LoadReport.NONE);
             slots.put(member.id(), new Slots(member.profile().slots(), load.slotsUsed()));
@@ -59,11 +56,5 @@ public record NetworkCapacity(Membership membership, ClusterView view, ChunkServ
         Map<NodeId, Slots> slots = slotsByNode(membership);
         slots.put(membership.id(), own);  // more recent than the last report
         return slots.values();
-    }
-
-    private static Stream<Member> members(Membership membership) {
-        return Stream.iterate(membership.table().page(NodeId.LOWEST, MemberTable.MAX_PAGE), page -> !page.isEmpty(),
-                page -> membership.table().page(page.getLast().id(), MemberTable.MAX_PAGE))
-                .flatMap(List::stream);
     }
 }

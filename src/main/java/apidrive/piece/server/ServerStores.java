@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.function.Supplier;
 
 import apidrive.cluster.membership.Membership;
-import apidrive.cluster.membership.member.Member;
-import apidrive.cluster.membership.member.MemberTable;
 import apidrive.cluster.membership.member.Profile;
 import apidrive.cluster.release.DirectorySigner;
 import apidrive.cluster.replication.replica.ClusterView;
@@ -43,12 +41,9 @@ public final class ServerStores implements StoreConnector {
      */
     public List<ServerInfo> servers() {
         List<ServerInfo> servers = new ArrayList<>(List.of(info(membership.id(), membership.self().profile())));
-        MemberTable members = membership.table();
-        List<Member> page = cluster.isClosed() ? members.page(NodeId.LOWEST, MemberTable.MAX_PAGE) : List.of();
-        while (!page.isEmpty()) {
-            page.stream().filter(member -> !member.id().equals(membership.id()))
+        if (cluster.isClosed()) {
+            membership.table().all().filter(member -> !member.id().equals(membership.id()))
                     .forEach(member -> servers.add(info(member.id(), member.profile())));
-            page = members.page(page.getLast().id(), MemberTable.MAX_PAGE);
         }
         return servers;
     }

@@ -3,7 +3,6 @@ package apidrive.postgres.failover;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,7 +12,6 @@ import java.util.stream.Collectors;
 import apidrive.cluster.membership.Membership;
 import apidrive.cluster.membership.member.AnnouncedState;
 import apidrive.cluster.membership.member.Member;
-import apidrive.cluster.membership.member.MemberTable;
 import apidrive.cluster.membership.member.ObservedState;
 import apidrive.common.wire.NodeId;
 import apidrive.postgres.failover.rules.Roster;
@@ -37,12 +35,8 @@ final class GroupNetwork {
     /** Returns the other full nodes that are reachable. */
     Map<NodeId, URI> fullNodes() {
         Map<NodeId, URI> urls = new HashMap<>();
-        List<Member> page = membership.table().page(NodeId.LOWEST, MemberTable.MAX_PAGE);
-        while (!page.isEmpty()) {
-            page.stream().filter(member -> member.reachable() && member.profile().directory().isPresent())
-                    .forEach(member -> urls.put(member.id(), member.profile().url()));
-            page = membership.table().page(page.getLast().id(), MemberTable.MAX_PAGE);
-        }
+        membership.table().all().filter(member -> member.reachable() && member.profile().directory().isPresent())
+                .forEach(member -> urls.put(member.id(), member.profile().url()));
         urls.remove(membership.id());
         return urls;
     }

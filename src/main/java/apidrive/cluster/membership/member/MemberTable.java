@@ -15,6 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import apidrive.common.wire.NodeId;
 
@@ -93,6 +94,12 @@ public final class MemberTable {
             slots = index.between(index.id(slots[slots.length - 1]), HIGHEST, wanted - page.size());
         }
         return page;
+    }
+
+    /** Returns all members, which it reads page by page. */
+    public Stream<Member> all() {
+        return Stream.iterate(page(NodeId.LOWEST, MAX_PAGE), page -> !page.isEmpty(),
+                page -> page(page.getLast().id(), MAX_PAGE)).flatMap(List::stream);
     }
 
     /** The number of members that are not forgotten. */

@@ -176,23 +176,19 @@ public final class MemberClusterView implements ClusterView {
         Set<NodeId> unreachable = new HashSet<>();
         Map<Long, List<NodeId>> byDirectory = new HashMap<>();
         int counted = 0;
-        List<Member> page = members.page(NodeId.LOWEST, MemberTable.MAX_PAGE);
-        while (!page.isEmpty()) {
-            for (Member member : page) {
-                if (member.placed()) {
-                    servers.add(new Placement.Server(member.id(), member.profile().zone(), member.profile().weight()));
-                }
-                if (member.reachable() && !member.id().equals(self)) {
-                    reachable.add(member.id());
-                    member.profile().directory().ifPresent(directory -> byDirectory
-                            .computeIfAbsent(directory.high(), _ -> new ArrayList<>(1)).add(member.id()));
-                }
-                if (member.observed() == ObservedState.DEAD && member.profile().declared() != AnnouncedState.LEFT) {
-                    unreachable.add(member.id());
-                }
-                counted += member.profile().offersRoom() ? 1 : 0;
+        for (Member member : (Iterable<Member>) members.all()::iterator) {
+            if (member.placed()) {
+                servers.add(new Placement.Server(member.id(), member.profile().zone(), member.profile().weight()));
             }
-            page = members.page(page.getLast().id(), MemberTable.MAX_PAGE);
+            if (member.reachable() && !member.id().equals(self)) {
+                reachable.add(member.id());
+                member.profile().directory().ifPresent(directory -> byDirectory
+                        .computeIfAbsent(directory.high(), _ -> new ArrayList<>(1)).add(member.id()));
+            }
+            if (member.observed() == ObservedState.DEAD && member.profile().declared() != AnnouncedState.LEFT) {
+                unreachable.add(member.id());
+            }
+            counted += member.profile().offersRoom() ? 1 : 0;
         }
         byDirectory.replaceAll((directory, nodes) -> List.copyOf(nodes));
         view = new View(version, revision,
