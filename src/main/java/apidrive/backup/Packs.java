@@ -29,7 +29,7 @@ import java.util.zip.ZipOutputStream;
 
 import apidrive.backup.source.Segment;
 import apidrive.backup.storage.BackupTarget;
-import apidrive.backup.storage.DiskFiles;
+import apidrive.common.os.DiskFiles;
 import apidrive.common.problem.ProblemException;
 
 /**

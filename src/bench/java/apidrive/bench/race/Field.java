@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutionException;
 import apidrive.bench.client.Parallel;
 import apidrive.bench.race.RaceOptions.Kind;
 import apidrive.bench.server.Programs;
-import apidrive.postgres.embedded.Folders;
+import apidrive.common.os.DiskFiles;
 
 /** The entrants of a race, and the temporary folder with their data. */
 final class Field implements AutoCloseable {
@@ -75,7 +75,7 @@ final class Field implements AutoCloseable {
     public void close() {
         try {
             Parallel.run(entrants.size(), number -> entrants.get(number).close());
-            Folders.delete(folder);
+            DiskFiles.deleteTree(folder);
         } catch (IOException | InterruptedException | ExecutionException e) {
             System.err.println("could not stop the servers and remove " + folder + ": " + e);
         }

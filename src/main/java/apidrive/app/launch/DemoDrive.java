@@ -13,6 +13,7 @@ import java.util.Random;
 
 import apidrive.common.config.SecretFile;
 import apidrive.common.wire.Document;
+import apidrive.postgres.embedded.Passwords;
 
 /** The drive of a demo, as an administrator's client of the first node. */
 final class DemoDrive {
@@ -86,7 +87,7 @@ final class DemoDrive {
     }
 
     private void addCompany() throws IOException, InterruptedException {
-        String password = DemoNode.password().substring(0, PASSWORD_LENGTH);
+        String password = Passwords.random().substring(0, PASSWORD_LENGTH);
         SecretFile.replace(plan.passwordFile(), List.of(password));
         new DemoCompany(admin, password).moveIn();
     }

@@ -10,10 +10,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -28,6 +26,7 @@ import apidrive.common.config.Settings;
 import apidrive.common.os.OperatingSystem;
 import apidrive.common.problem.HelpPage;
 import apidrive.postgres.embedded.EmbeddedDatabase;
+import apidrive.postgres.embedded.Passwords;
 import apidrive.postgres.embedded.Tenant;
 
 /** One node of a demo: its folder with settings, passwords and log, and its process. */
@@ -42,7 +41,6 @@ final class DemoNode {
             "-XX:SurvivorRatio=3");
     private static final String SETTINGS = "apidrive.properties";
     private static final String PROGRAMS = "postgresql";
-    private static final int PASSWORD_BYTES = 24;
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(5);
 
     private final int number;
@@ -68,7 +66,7 @@ final class DemoNode {
         if (!OperatingSystem.isWindows() && Files.notExists(programs, LinkOption.NOFOLLOW_LINKS)) {
             Files.createSymbolicLink(programs, Path.of("..", PROGRAMS));
         }
-        Tenant tenant = new Tenant("node_" + number, password(), password());
+        Tenant tenant = new Tenant("node_" + number, Passwords.random(), Passwords.random());
         Map<Setting, String> settings = plan.settings(number);
         settings.put(Setting.JDBC_URL, server.provision(tenant));
         settings.put(Setting.JDBC_USER, tenant.runner());
@@ -78,7 +76,7 @@ final class DemoNode {
         settings.put(Setting.JDBC_OWNER_PASSWORD_FILE,
                 node.writeSecret("owner.password", tenant.ownerPassword()).toString());
         for (Setting key : List.of(Setting.NETWORK_KEY_FILE, Setting.MASTER_KEY_FILE)) {
-            SecretFile.create(Path.of(settings.get(key)), List.of(password()));
+            SecretFile.create(Path.of(settings.get(key)), List.of(Passwords.random()));
         }
         Properties file = new Properties();
         if (Files.exists(node.folder.resolve(SETTINGS))) {
@@ -199,13 +197,6 @@ final class DemoNode {
         } catch (IOException e) {
             return "(it cannot be read: " + e + ")";
         }
-    }
-
-    /** Returns a random password or key. Each start sets new passwords in the database. */
-    static String password() {
-        byte[] random = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(random);
-        return HexFormat.of().formatHex(random);
     }
 
     private Path writeSecret(String name, String text) throws IOException {

@@ -15,9 +15,9 @@ import java.util.UUID;
 import java.util.function.Function;
 
 import apidrive.backup.Console;
-import apidrive.backup.storage.DiskFiles;
 import apidrive.client.cli.Progress;
 import apidrive.common.name.FileName;
+import apidrive.common.os.DiskFiles;
 import apidrive.common.problem.ProblemException;
 import apidrive.common.tree.StoredObject;
 import apidrive.common.tree.TagHasher;

@@ -14,8 +14,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
-import apidrive.backup.storage.DiskFiles;
 import apidrive.common.config.TemporaryFiles;
+import apidrive.common.os.DiskFiles;
 import apidrive.common.sql.Database;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;

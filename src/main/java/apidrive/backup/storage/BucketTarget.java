@@ -17,6 +17,7 @@ import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.config.TemporaryFiles;
 import apidrive.common.job.Threads;
+import apidrive.common.os.DiskFiles;
 import apidrive.common.problem.ProblemException;
 import apidrive.piece.cloud.CloudHttp;
 import apidrive.piece.cloud.S3Bucket;

@@ -11,6 +11,7 @@ import java.util.zip.ZipFile;
 
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
+import apidrive.common.os.DiskFiles;
 import apidrive.common.os.Fsync;
 
 /** A backup in a local folder, which may be read-only for readers. */

@@ -1,10 +1,10 @@
 package apidrive.client.crypto;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
@@ -120,12 +120,6 @@ public record Keyring(ServerUrl server) {
     }
 
     private static void write(Path file, String text) throws IOException {
-        Path unfinished = Files.createTempFile(Files.createDirectories(folder()), null, ".new",
-                UserFolders.onlyForOwner());
-        try {
-            Files.move(Files.writeString(unfinished, text + "\n"), file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(unfinished);
-        }
+        UserFolders.replace(file, (text + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

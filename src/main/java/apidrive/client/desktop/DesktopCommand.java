@@ -6,7 +6,6 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import apidrive.client.cli.ExitCode;
 import apidrive.client.cli.LocalArguments;
 import apidrive.client.cli.Report;
 import apidrive.client.cli.Subcommand;
+import apidrive.common.os.DiskFiles;
 import apidrive.common.text.Formats;
 import apidrive.common.wire.DesktopProtocol;
 import picocli.CommandLine.Command;
@@ -58,7 +58,7 @@ public final class DesktopCommand extends Subcommand {
                     folder + " does not exist; mount its disk, or create the folder if the member is new");
         }
         try (FileChannel lock = FileChannel.open(Files.createDirectories(folder).resolve(LOCK_FILE), CREATE, WRITE)) {
-            if (!tryLock(lock)) {
+            if (!DiskFiles.tryLock(lock)) {
                 throw new CommandFailure(ExitCode.FAILED, "another member is running in " + folder);
             }
             DesktopIdentity identity = registration.identity(settings, folder, out);
@@ -68,14 +68,6 @@ public final class DesktopCommand extends Subcommand {
                     + " used" + (stat.capacity() < size ? "; the disk has room for " + Formats.bytes(stat.capacity())
                     : ""));
             new ServerLinks(folder, identity, pieces, out).run();
-        }
-    }
-
-    private static boolean tryLock(FileChannel lock) throws IOException {
-        try {
-            return lock.tryLock() != null;
-        } catch (OverlappingFileLockException _) {
-            return false;  // this process has the lock
         }
     }
 

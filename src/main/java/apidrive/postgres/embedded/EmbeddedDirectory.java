@@ -12,6 +12,7 @@ import java.util.UUID;
 
 import apidrive.common.config.NodeConfig;
 import apidrive.common.config.SecretFile;
+import apidrive.common.os.DiskFiles;
 import apidrive.common.os.Fsync;
 import apidrive.common.sql.Database;
 import apidrive.common.sql.Sql;
@@ -141,7 +142,7 @@ public final class EmbeddedDirectory implements AutoCloseable {
     /** Stops the server, and deletes it with all its data. */
     public void delete() {
         try {
-            Folders.delete(setAside());
+            DiskFiles.deleteTree(setAside());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

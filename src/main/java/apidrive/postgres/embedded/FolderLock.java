@@ -3,13 +3,13 @@ package apidrive.postgres.embedded;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 
 import apidrive.common.job.Threads;
+import apidrive.common.os.DiskFiles;
 import apidrive.common.os.OperatingSystem;
 
 /** Keeps two processes from running a server in one folder. The operating system releases it after a crash. */
@@ -33,7 +33,7 @@ public final class FolderLock implements AutoCloseable {
             Folders.create(folder);
             FileChannel channel =
                     FileChannel.open(folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (Threads.await(MAX_WAIT, POLL_INTERVAL, () -> tryLock(channel))) {
+            if (Threads.await(MAX_WAIT, POLL_INTERVAL, () -> DiskFiles.tryLock(channel))) {
                 return new FolderLock(folder, channel);
             }
             channel.close();
@@ -51,7 +51,7 @@ public final class FolderLock implements AutoCloseable {
     /** Whether the file exists, and a process has locked it. */
     static boolean isLocked(Path file) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            return !tryLock(channel);
+            return !DiskFiles.tryLock(channel);
         } catch (IOException _) {
             return false;
         }
@@ -71,14 +71,6 @@ public final class FolderLock implements AutoCloseable {
             channel.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static boolean tryLock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock() != null;
-        } catch (OverlappingFileLockException _) {
-            return false;
         }
     }
 }

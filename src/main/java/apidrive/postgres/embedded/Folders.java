@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import apidrive.common.os.Fsync;
 import apidrive.common.os.OperatingSystem;
 
-/** Creates, flushes and deletes whole folders. */
+/** Creates and flushes whole folders. */
 public final class Folders {
     private Folders() {
     }
@@ -23,15 +23,6 @@ public final class Folders {
         } else {
             Files.createDirectories(folder,
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        }
-    }
-
-    /** Deletes a folder with all in it, if it exists. Follows no links. */
-    public static void delete(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            for (Path path : deepestFirst(folder)) {
-                Files.delete(path);
-            }
         }
     }
 

@@ -142,7 +142,8 @@ public final class Passwords {
         }
     }
 
-    private static String random() {
+    /** Returns a new password of hexadecimal digits. */
+    public static String random() {
         byte[] random = new byte[BYTES];
         new SecureRandom().nextBytes(random);
         return HexFormat.of().formatHex(random);

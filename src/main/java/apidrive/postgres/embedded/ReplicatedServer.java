@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import apidrive.common.os.DiskFiles;
 import apidrive.common.os.Fsync;
 import apidrive.common.os.OperatingSystem;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -138,7 +139,7 @@ public final class ReplicatedServer implements AutoCloseable {
     }
 
     public void deleteDraft() throws IOException {
-        Folders.delete(draft);
+        DiskFiles.deleteTree(draft);
     }
 
     /** Stops the server, and gives it the data of the draft. Keeps its present data until {@link #deleteOldData}. */
@@ -165,7 +166,7 @@ public final class ReplicatedServer implements AutoCloseable {
     }
 
     public void deleteOldData() throws IOException {
-        Folders.delete(oldData);
+        DiskFiles.deleteTree(oldData);
     }
 
     /** Stops the server, and deletes all its data. */

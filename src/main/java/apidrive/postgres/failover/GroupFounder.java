@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.UUID;
 import java.util.function.IntFunction;
 
+import apidrive.common.os.DiskFiles;
 import apidrive.postgres.database.DirectoryAddress;
 import apidrive.postgres.embedded.EmbeddedDirectory;
-import apidrive.postgres.embedded.Folders;
 import apidrive.postgres.embedded.ServerPlan;
 import apidrive.postgres.failover.rules.Roster;
 import apidrive.postgres.failover.rules.ServerAddress;
@@ -37,7 +37,7 @@ final class GroupFounder {
             ServerAddress address = addressAt.apply(directory.freePort(exposure));
             Voter self = new Voter(UUID.randomUUID(), address.node(), address.url());
             GroupRecord first = new GroupRecord(Roster.found(self.id(), address), directory.allowStandbys());
-            Folders.delete(raftFolder);  // of an attempt that a crash has ended before any other node knew of it
+            DiskFiles.deleteTree(raftFolder);  // of an attempt that a crash has ended before any other node knew of it
             RaftRegister.found(raftFolder, group, self, first.bytes());
             directory.assignTo(group);
             LOG.info("a second full node joins, so the directory listens for other nodes on {}:{}", exposure.address(),

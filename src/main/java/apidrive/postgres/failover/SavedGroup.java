@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-import apidrive.postgres.embedded.Folders;
+import apidrive.common.os.DiskFiles;
 import apidrive.postgres.failover.rules.Roster;
 import apidrive.postgres.raft.RaftRegister;
 
@@ -18,6 +18,6 @@ public record SavedGroup(Path home) {
 
     /** Deletes the voter's Raft state. The node must be kept out of the folder. */
     public void delete() throws IOException {
-        Folders.delete(GroupMember.raftFolder(home));
+        DiskFiles.deleteTree(GroupMember.raftFolder(home));
     }
 }

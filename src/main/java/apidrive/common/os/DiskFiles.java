@@ -1,7 +1,9 @@
-package apidrive.backup.storage;
+package apidrive.common.os;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -11,8 +13,6 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-
-import apidrive.common.os.Fsync;
 
 /** Operations on local files. */
 public final class DiskFiles {
@@ -54,6 +54,15 @@ public final class DiskFiles {
             }
         }
         Files.deleteIfExists(path);
+    }
+
+    /** Locks a file, unless this or another process has. */
+    public static boolean tryLock(FileChannel file) throws IOException {
+        try {
+            return file.tryLock() != null;
+        } catch (OverlappingFileLockException _) {
+            return false;
+        }
     }
 
     /** Returns at most {@code maxBytes} of an entry. Throws ZipException if there is none. */
