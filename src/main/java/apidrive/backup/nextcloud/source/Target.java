@@ -5,19 +5,16 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-import apidrive.backup.Retries;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.client.http.Http;
 import apidrive.client.http.NodeQuery;
 import apidrive.client.http.Refusal;
-import apidrive.client.http.RequestFailure;
+import apidrive.client.http.RetryPolicy;
 import apidrive.client.http.ServerResponse;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -29,9 +26,7 @@ import apidrive.common.wire.Format;
  */
 public final class Target implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);  // outlasts a restart or a failover
-    private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final int MAX_ANSWER_BYTES = 64 << 20;
-    private static final Set<Integer> TEMPORARY = Set.of(408, 429, 502, 503, 504);
     private static final Map<String, String> JSON =
             Map.of("Content-Type", Format.JSON_TYPE, "Accept", Format.JSON_TYPE);
 
@@ -65,24 +60,16 @@ public final class Target implements AutoCloseable {
     }
 
     private Document call(Supplier<CompletableFuture<ServerResponse>> request) throws InterruptedException {
-        Retries retries = new Retries(TIMEOUT, PAUSE);
-        while (true) {
-            RequestFailure failure;
-            try {
-                ServerResponse answer = request.get().get();
-                if (answer.isSuccess()) {
-                    return answer.body().length == 0 ? new Document() : answer.document();
-                }
-                if (!TEMPORARY.contains(answer.status())) {
-                    throw new Refusal(node.server(), answer);
-                }
-                failure = RequestFailure.of(answer);
-            } catch (ExecutionException e) {
-                failure = RequestFailure.of(e.getCause());
-            }
-            retries.pauseOrThrow(new CommandFailure(ExitCode.INCOMPLETE,
-                    failure.messageFor(node.server()) + ". Run the same command again to resume the import."));
+        ServerResponse answer;
+        try {
+            answer = new RetryPolicy(TIMEOUT).send(node.server(), request);
+        } catch (CommandFailure e) {
+            throw new CommandFailure(ExitCode.INCOMPLETE, e.getMessage() + "; run the same command again");
         }
+        if (!answer.isSuccess()) {
+            throw new Refusal(node.server(), answer);
+        }
+        return answer.body().length == 0 ? new Document() : answer.document();
     }
 
     private URI url(String path) {
