@@ -1,6 +1,5 @@
 package apidrive.backup.nextcloud;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -47,9 +46,8 @@ public final class NextcloudImport {
                     + "versions 30 to 32. Upgrade an older one first, or try it with --force --dry-run.");
         }
         console.note("Reading Nextcloud " + version + " with its data in " + nextcloud.dataFolder());
-        people = People.read(nextcloud, report);
-        people.preview(target, report);
-        sharing = Sharing.read(nextcloud, people, report);
+        people = new People(nextcloud, target, report);
+        sharing = new Sharing(nextcloud, people, target, report);
         files = new FileImport(nextcloud, people.uids(), sharing.withheld(), report);
         Omissions.report(nextcloud, report);
     }
@@ -67,18 +65,17 @@ public final class NextcloudImport {
     }
 
     /** Brings what has changed since the last run, and prints the report. Returns false if something failed. */
-    public boolean run() throws IOException, InterruptedException {
+    public boolean run() throws InterruptedException {
         long start = System.nanoTime();
         console.note("Importing people and groups");
-        Names names = people.send(target, report);
-        Map<Long, String> teamSpaces = sharing.sendTeamFolders(target, names, report);
+        Names names = people.send();
+        Map<Long, String> teamSpaces = sharing.sendTeamFolders();
         files.send(target, names, teamSpaces, console);
         console.note("Importing shares, links and devices");
-        sharing.send(target, names, files::path, report);
-        sharing.compare(target, names, report);
-        people.sendQuotas(target);
-        people.sendDevices(target, report);
-        people.sendPasswordLinks(target, report);
+        sharing.send(names, files::path);
+        people.sendQuotas();
+        people.sendDevices();
+        people.sendPasswordLinks();
 
         console.print("The run took " + Progress.duration(Duration.ofNanos(System.nanoTime() - start))
                 + ". Except for what is listed below, the drive has:");
@@ -92,7 +89,7 @@ public final class NextcloudImport {
         if (!report.isComplete()) {
             return "The import is not complete. Remove the causes of the failures above, and run it again.";
         }
-        return nextcloud.config().text("maintenance").filter("true"::equals).isPresent()
+        return nextcloud.isInMaintenance()
                 ? "The import is complete, and each file that arrived has the hash that it has in Nextcloud."
                 : "Nextcloud is still in use. Before people move, turn on its maintenance mode, and run this again.";
     }

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import apidrive.backup.nextcloud.source.CachedFile;
 import apidrive.backup.nextcloud.source.Nextcloud;
 import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
@@ -21,25 +22,16 @@ import apidrive.common.wire.Format;
 /** What Nextcloud's database knows about the files of one {@link Storage}. Nextcloud shows no other files. */
 final class FileCache {
     private static final String IN_STORAGE =
-            " WHERE storage = ? AND (path = ? OR path LIKE ? OR path LIKE ? OR path LIKE ?)";
-    private static final String ROWS = """
-            SELECT fileid, parent, path, name, size, mtime, etag, encrypted, creation_time,
-                   mimetype IN (SELECT id FROM oc_mimetypes WHERE oc_mimetypes.mimetype = 'httpd/unix-directory')
-                       AS is_folder
-              FROM oc_filecache LEFT JOIN oc_filecache_extended USING (fileid)""" + IN_STORAGE;
+            "storage = ? AND (path = ? OR path LIKE ? OR path LIKE ? OR path LIKE ?)";
     /** Takes the table of versions, which also has a row for the current version. */
     private static final String AUTHORS =
-            "SELECT file_id, \"timestamp\", metadata FROM %s JOIN oc_filecache ON fileid = file_id" + IN_STORAGE;
+            "SELECT file_id, \"timestamp\", metadata FROM %s JOIN oc_filecache ON fileid = file_id WHERE "
+                    + IN_STORAGE;
     private static final Pattern HOME_VERSION = Pattern.compile("(?s)files_versions/(.+)\\.v(\\d{1,11})");
     /** The time of the deletion follows that of the version, unless the file is inside a deleted folder. */
     private static final Pattern DELETED_VERSION =
             Pattern.compile("(?s)files_trashbin/versions/(.+)\\.v(\\d{1,11})(\\.d\\d+|)");
     private static final Pattern TEAM_VERSION = Pattern.compile("(\\d{1,18})/(\\d{1,11})");
-
-    /** A row of the table {@code filecache}. Times are in seconds since 1970. */
-    record Row(long id, long parent, String path, String name, boolean isFolder, long size, long modified, String etag,
-            boolean isEncrypted, long created) {
-    }
 
     /**
      * What is noted about a version.
@@ -54,19 +46,17 @@ final class FileCache {
     private record VersionKey(long file, long modified) {
     }
 
-    private final Map<String, Row> byPath = new HashMap<>();
-    private final Map<Long, List<Row>> byParent = new HashMap<>();
+    private final Map<String, CachedFile> byPath = new HashMap<>();
+    private final Map<Long, List<CachedFile>> byParent = new HashMap<>();
     private final Map<Long, Long> parents = new HashMap<>();
-    private final Map<Long, SortedMap<Long, Row>> versions = new HashMap<>();
+    private final Map<Long, SortedMap<Long, CachedFile>> versions = new HashMap<>();
     private final Map<VersionKey, Note> notes = new HashMap<>();
 
     FileCache(Nextcloud nextcloud, Storage storage) {
         Storage.Layout layout = storage.layout();
         Object[] inStorage = {storage.number(), layout.files(), layout.files() + "/%", layout.versions() + "/%",
             layout.trash() + "/%"};
-        nextcloud.each(ROWS, row -> add(new Row(row.getLong("fileid"), row.getLong("parent"), row.getString("path"),
-                row.getString("name"), row.getBoolean("is_folder"), row.getLong("size"), row.getLong("mtime"),
-                row.getString("etag"), row.getInt("encrypted") > 0, row.getLong("creation_time"))), inStorage);
+        CachedFile.where(nextcloud, IN_STORAGE, inStorage).forEach(this::add);
         byPath.values().stream().filter(row -> !row.isFolder()).forEach(row -> addIfVersion(row, layout));
         String table = storage.team().isPresent() ? "oc_group_folders_versions" : "oc_files_versions";
         if (nextcloud.hasTable(table)) {
@@ -75,7 +65,7 @@ final class FileCache {
         }
     }
 
-    Optional<Row> find(String path) {
+    Optional<CachedFile> find(String path) {
         return Optional.ofNullable(byPath.get(path));
     }
 
@@ -84,14 +74,15 @@ final class FileCache {
     }
 
     /** Returns what is directly in a folder, by name. */
-    List<Row> children(long folder) {
-        return byParent.getOrDefault(folder, List.of()).stream().sorted(Comparator.comparing(Row::name)).toList();
+    List<CachedFile> children(long folder) {
+        return byParent.getOrDefault(folder, List.of()).stream().sorted(Comparator.comparing(CachedFile::name))
+                .toList();
     }
 
     /** Returns what is directly in a folder that need not have a row here. */
-    List<Row> children(String folder) {
+    List<CachedFile> children(String folder) {
         return byPath.values().stream().filter(row -> row.path().equals(folder + "/" + row.name()))
-                .sorted(Comparator.comparing(Row::name)).toList();
+                .sorted(Comparator.comparing(CachedFile::name)).toList();
     }
 
     /** Returns an id, and those of the folders above it. */
@@ -100,7 +91,7 @@ final class FileCache {
     }
 
     /** Returns the earlier versions of a file by their dates. */
-    SortedMap<Long, Row> versions(long file) {
+    SortedMap<Long, CachedFile> versions(long file) {
         return versions.getOrDefault(file, new TreeMap<>());
     }
 
@@ -108,13 +99,13 @@ final class FileCache {
         return notes.getOrDefault(new VersionKey(file, modified), Note.NONE);
     }
 
-    private void add(Row row) {
+    private void add(CachedFile row) {
         byPath.put(row.path(), row);
         byParent.computeIfAbsent(row.parent(), _ -> new ArrayList<>()).add(row);
         parents.put(row.id(), row.parent());
     }
 
-    private void addIfVersion(Row row, Storage.Layout layout) {
+    private void addIfVersion(CachedFile row, Storage.Layout layout) {
         Matcher home = HOME_VERSION.matcher(row.path());
         Matcher deleted = DELETED_VERSION.matcher(row.path());
         if (home.matches()) {
@@ -130,7 +121,7 @@ final class FileCache {
         }
     }
 
-    private void addVersion(long file, String modified, Row version) {
+    private void addVersion(long file, String modified, CachedFile version) {
         versions.computeIfAbsent(file, _ -> new TreeMap<>()).put(Long.parseLong(modified), version);
     }
 

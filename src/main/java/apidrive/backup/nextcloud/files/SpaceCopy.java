@@ -90,9 +90,7 @@ final class SpaceCopy {
     /** Makes the drive have an item under {@code key} in {@code folder}, unless a person has moved or deleted it. */
     private void bring(Item item, DriveEntry folder, String key, boolean isFolderDeleted) throws InterruptedException {
         Optional<DriveEntry> live = drive.live(item.id());
-        boolean isDeleted = live.isEmpty() && Optional.ofNullable(drive.imported().get(item.id()))
-                .filter(entry -> (entry.isRoot() || isFolderDeleted) && isUnmoved(entry, item)
-                        && isUnchanged(entry, item)).isPresent();
+        boolean isDeleted = live.isEmpty() && staysDeleted(item, isFolderDeleted);
         boolean isWaiting = live.filter(entry -> isWaiting(entry, item) && !entry.key().equals(key)).isPresent();
         boolean isNew = live.isEmpty() && !isDeleted && (item.isFolder() || !item.versions().isEmpty());
         // A folder without files can become the new one. The import itself creates such folders for mounts.
@@ -154,6 +152,13 @@ final class SpaceCopy {
                 () -> space.move(item.id(), entry.path(), folder.path() + key, item.place()))) {
             entry.moveTo(folder, key);
         }
+    }
+
+    /** Whether a person has deleted an item on the drive, and Nextcloud has not changed it since. */
+    private boolean staysDeleted(Item item, boolean isFolderDeleted) {
+        DriveEntry entry = drive.imported().get(item.id());
+        return entry != null && (entry.isRoot() || isFolderDeleted) && isUnmoved(entry, item)
+                && isUnchanged(entry, item);
     }
 
     /** True also if a person has restored it since. */

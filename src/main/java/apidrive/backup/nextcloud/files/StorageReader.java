@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import apidrive.backup.nextcloud.files.FileCache.Row;
 import apidrive.backup.nextcloud.files.Item.Deleted;
+import apidrive.backup.nextcloud.source.CachedFile;
 import apidrive.backup.nextcloud.source.Nextcloud;
 import apidrive.backup.nextcloud.source.Report;
 import apidrive.backup.nextcloud.source.Report.Reason;
@@ -75,7 +75,8 @@ final class StorageReader {
         Map<String, Origin> origins = origins();
         Set<Long> ruled = own(Rule.all(nextcloud)).stream().map(Rule::file).collect(Collectors.toSet());
         List<Deleted> items = new ArrayList<>();
-        for (Row row : cache.children(storage.layout().trash() + (storage.team().isPresent() ? "" : "/files"))) {
+        String folder = storage.layout().trash() + (storage.team().isPresent() ? "" : "/files");
+        for (CachedFile row : cache.children(folder)) {
             Matcher name = DELETED_NAME.matcher(row.name());
             if (!name.matches()) {
                 continue;  // Nextcloud does not show it either
@@ -108,7 +109,7 @@ final class StorageReader {
         return incomplete;
     }
 
-    private Item item(Row row, String name, String place) {
+    private Item item(CachedFile row, String name, String place) {
         if (!row.isFolder()) {
             return new Item(row.id(), name, place, List.of(), versions(row), row.created());
         }
@@ -121,7 +122,7 @@ final class StorageReader {
         return new Item(row.id(), name + "/", place, children, List.of(), 0);
     }
 
-    private List<Item.Version> versions(Row file) {
+    private List<Item.Version> versions(CachedFile file) {
         if (!canArrive(file)) {
             return List.of();
         }
@@ -135,13 +136,13 @@ final class StorageReader {
         return List.copyOf(versions);
     }
 
-    private Item.Version version(Row file, Row bytes, long modified, String state) {
+    private Item.Version version(CachedFile file, CachedFile bytes, long modified, String state) {
         FileCache.Note note = cache.note(file.id(), modified);
         note.label().ifPresent(label -> report.add(NAMED_VERSION, onDisk(file) + ": " + label));
         return new Item.Version(onDisk(bytes), Math.max(0, bytes.size()), modified, state, note.author());
     }
 
-    private boolean canArrive(Row file) {
+    private boolean canArrive(CachedFile file) {
         if (file.isEncrypted() || !Files.isReadable(onDisk(file))) {
             leaveOut(file.isEncrypted() ? ENCRYPTED : UNREADABLE, file);
             return false;
@@ -149,7 +150,7 @@ final class StorageReader {
         return true;
     }
 
-    private void leaveOut(Reason reason, Row row) {
+    private void leaveOut(Reason reason, CachedFile row) {
         report.add(reason, onDisk(row).toString());
         if (row.path().startsWith(storage.layout().files() + "/")) {
             markMissing(row.id());
@@ -159,7 +160,7 @@ final class StorageReader {
         }
     }
 
-    private Path onDisk(Row row) {
+    private Path onDisk(CachedFile row) {
         return storage.folder().resolve(row.path());
     }
 

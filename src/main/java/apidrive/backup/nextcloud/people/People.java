@@ -21,7 +21,7 @@ import apidrive.directory.people.imported.KnownAccount;
 import apidrive.directory.people.imported.SourceAccount;
 import apidrive.http.FileUrl;
 
-/** The people and groups of a Nextcloud. Call {@link #preview} before any method that sends. For one thread. */
+/** The people and groups of a Nextcloud, and their accounts in one drive. For one thread. */
 public final class People {
     private static final String ADMINISTRATORS = "admin";
     private static final Report.Reason DELETED = new Report.Reason(
@@ -35,22 +35,25 @@ public final class People {
             "Remove the account from each app, and connect the app again with a new folder.");
 
     private final Nextcloud nextcloud;
+    private final Target target;
+    private final Report report;
     private final Users users;
     private final Map<String, List<Device>> devices;
     private final String route;
-    private Plan plan;
+    private final Plan plan;
 
-    private People(Nextcloud nextcloud, Report report) {
+    /** Reads them, compares them with the accounts of the drive, and chooses the short names. Changes nothing. */
+    public People(Nextcloud nextcloud, Target target, Report report) throws InterruptedException {
         this.nextcloud = nextcloud;
+        this.target = target;
+        this.report = report;
         users = new Users(nextcloud, report);
         report.count("accounts", users.people.size());
         report.count("groups", users.groups.size());
         devices = AppPasswords.read(nextcloud, users.people.keySet(), report);
         route = "/api/admin/import/people/" + FileUrl.encoded(nextcloud.instance());
-    }
-
-    public static People read(Nextcloud nextcloud, Report report) {
-        return new People(nextcloud, report);
+        plan = new Plan(users, DriveAccounts.read(target, route), report);
+        plan.deleted().forEach(account -> report.add(DELETED, account.name()));
     }
 
     public Set<String> uids() {
@@ -62,37 +65,31 @@ public final class People {
         return Collections.unmodifiableMap(users.members);
     }
 
-    /** Compares with the accounts of the drive, and chooses the short names. Changes nothing. */
-    public void preview(Target target, Report report) throws InterruptedException {
-        plan = new Plan(users, DriveAccounts.read(target, route), report);
-        plan.deleted().forEach(account -> report.add(DELETED, account.name()));
-    }
-
     /** Creates and updates the groups and accounts, and disables those that Nextcloud has deleted. */
-    public Names send(Target target, Report report) throws InterruptedException {
+    public Names send() throws InterruptedException {
         for (KnownAccount account : plan.deleted()) {
             SourceAccount deleted = new SourceAccount(account.sourceId().orElseThrow(), false, account.displayName(),
                     Optional.empty(), false, true, Optional.empty(), List.of(), Optional.empty());
-            store(target, deleted, account.name(), Optional.of(account), report);
-            sendDevices(target, deleted.id(), List.of(), account.devices());
+            store(deleted, account.name(), Optional.of(account));
+            sendDevices(deleted.id(), List.of(), account.devices());
         }
         Names names = new Names(new HashMap<>(), new HashMap<>());
         Map<String, List<UUID>> groupsOf = new HashMap<>();
         for (User group : users.groups.values()) {
-            UUID id = store(target, group, List.of(), report);
+            UUID id = store(group, List.of());
             users.members.get(group.id())
                     .forEach(uid -> groupsOf.computeIfAbsent(uid, _ -> new ArrayList<>()).add(id));
             names.groups().put(group.id(), plan.name(group));
         }
         for (User person : users.people.values()) {
-            store(target, person, groupsOf.getOrDefault(person.id(), List.of()), report);
+            store(person, groupsOf.getOrDefault(person.id(), List.of()));
             names.accounts().put(person.id(), plan.name(person));
         }
         return names;
     }
 
     /** Sets the quotas. New accounts have none until then, so that all their files arrive. */
-    public void sendQuotas(Target target) throws InterruptedException {
+    public void sendQuotas() throws InterruptedException {
         for (User person : users.people.values()) {
             if (!person.quota().equals(plan.existing(person).flatMap(KnownAccount::quota))) {
                 target.send("PUT", route + "/quota",
@@ -102,7 +99,7 @@ public final class People {
     }
 
     /** Brings the app passwords up to date. A person whose tree differs gets none, and loses those of earlier runs. */
-    public void sendDevices(Target target, Report report) throws InterruptedException {
+    public void sendDevices() throws InterruptedException {
         Set<String> otherTrees = report.otherTrees();
         for (User person : users.people.values()) {
             List<Device> own = devices.get(person.id());
@@ -110,7 +107,7 @@ public final class People {
             if (differs) {
                 own.forEach(device -> report.add(OTHER_TREE, person.id() + ": " + device.name()));
             }
-            sendDevices(target, person.id(), differs ? List.of() : own,
+            sendDevices(person.id(), differs ? List.of() : own,
                     plan.existing(person).map(KnownAccount::devices).orElse(List.of()));
         }
     }
@@ -119,8 +116,8 @@ public final class People {
      * Gives a password link to each person who has no way to sign in. Does so only if Nextcloud is in maintenance
      * mode, because the people should not work in the drive before the last run.
      */
-    public void sendPasswordLinks(Target target, Report report) throws InterruptedException {
-        if (nextcloud.config().text("maintenance").equals(Optional.of("true"))) {
+    public void sendPasswordLinks() throws InterruptedException {
+        if (nextcloud.isInMaintenance()) {
             Invitations.send(target, DriveAccounts.read(target, route).accounts().stream()
                     .filter(account -> !account.isGroup() && account.needsLink()
                             && account.sourceId().map(users.people::get).filter(User::needsLink).isPresent())
@@ -128,16 +125,16 @@ public final class People {
         }
     }
 
-    private UUID store(Target target, User user, List<UUID> groups, Report report) throws InterruptedException {
+    private UUID store(User user, List<UUID> groups) throws InterruptedException {
         boolean isAdministrator =
                 !user.isGroup() && users.members.getOrDefault(ADMINISTRATORS, Set.of()).contains(user.id());
-        return store(target, new SourceAccount(user.id(), user.isGroup(), user.displayName(), plan.email(user),
+        return store(new SourceAccount(user.id(), user.isGroup(), user.displayName(), plan.email(user),
                 isAdministrator, user.isDisabled(), user.passwordHash(), groups, plan.subject(user)), plan.name(user),
-                plan.existing(user), report);
+                plan.existing(user));
     }
 
-    private UUID store(Target target, SourceAccount source, String name, Optional<KnownAccount> existing,
-            Report report) throws InterruptedException {
+    private UUID store(SourceAccount source, String name, Optional<KnownAccount> existing)
+            throws InterruptedException {
         if (existing.flatMap(KnownAccount::digest).equals(Optional.of(source.digest()))) {
             return existing.get().id();
         }
@@ -149,8 +146,7 @@ public final class People {
         return UUID.fromString(stored.text("Account").orElseThrow());
     }
 
-    private void sendDevices(Target target, String uid, List<Device> wanted, List<UUID> imported)
-            throws InterruptedException {
+    private void sendDevices(String uid, List<Device> wanted, List<UUID> imported) throws InterruptedException {
         if (!wanted.stream().map(Device::id).collect(toSet()).equals(Set.copyOf(imported))) {
             target.send("PUT", route + "/devices", new Document().with("Id", uid)
                     .with("Secret", nextcloud.config().require("secret"))

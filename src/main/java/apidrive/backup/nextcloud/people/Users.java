@@ -15,12 +15,10 @@ import apidrive.backup.nextcloud.source.Nextcloud;
 import apidrive.backup.nextcloud.source.Report;
 import apidrive.common.sql.Sql;
 import apidrive.common.text.LowerCase;
-import apidrive.directory.base.secret.Argon2Hash;
 import apidrive.directory.people.provider.ImportedLinks.Subject;
 
 /** Reads the people and groups of a Nextcloud, and reports what does not arrive of them. */
 final class Users {
-    private static final String ARGON2ID = "3|";
     private static final Pattern SIZE = Pattern.compile("(\\d{1,19}(?:\\.\\d+)?) *([kmgtp]?)b?");
     private static final String PREFERENCES = """
             SELECT userid, configkey, configvalue FROM oc_preferences
@@ -89,9 +87,7 @@ final class Users {
     }
 
     private void addLocal(String uid, String displayName, String stored) {
-        Optional<String> hash = Optional.ofNullable(stored).filter(text -> text.startsWith(ARGON2ID))
-                .map(text -> text.substring(ARGON2ID.length())).filter(Argon2Hash::isSupported)
-                .filter(_ -> !withSecondFactor.contains(uid));
+        Optional<String> hash = Nextcloud.argon2id(stored).filter(_ -> !withSecondFactor.contains(uid));
         String label = User.label(displayName, uid);
         User person = new User(uid, false, nameHint(uid, label), label, preference(uid, "email"), isDisabled(uid),
                 hash, hash.isEmpty(), quota(uid), Optional.empty());

@@ -21,17 +21,17 @@ import apidrive.backup.nextcloud.source.CachedFile;
  * @param byPath the rules by the path in the storage, outer folders first
  * @param start  the bits without any rule
  */
-record AccessRules(SortedMap<String, List<Rule>> byPath, int start, boolean isPerSubject) {
+record AccessRules(SortedMap<String, List<Resolved>> byPath, int start, boolean isPerSubject) {
     /** Sets the bits of {@code mask} to those of {@code allowed} for the people whom {@code subject} stands for. */
-    record Rule(CachedFile file, String subject, Set<String> uids, int mask, int allowed) {
-        private Rule overriddenBy(Rule inner) {
-            return new Rule(inner.file, subject, uids, mask | inner.mask, allowed & ~inner.mask | inner.allowed);
+    record Resolved(CachedFile file, String subject, Set<String> uids, int mask, int allowed) {
+        private Resolved overriddenBy(Resolved inner) {
+            return new Resolved(inner.file, subject, uids, mask | inner.mask, allowed & ~inner.mask | inner.allowed);
         }
     }
 
     /** Returns the bits at a path, by uid. They are 0 inside a folder that the person cannot read. */
     ToIntFunction<String> at(String path) {
-        List<List<Rule>> levels = new ArrayList<>();
+        List<List<Resolved>> levels = new ArrayList<>();
         for (String above = path; !above.isEmpty(); above = above.substring(0, Math.max(0, above.lastIndexOf('/')))) {
             Optional.ofNullable(byPath.get(above)).ifPresent(levels::addFirst);
         }
@@ -44,12 +44,12 @@ record AccessRules(SortedMap<String, List<Rule>> byPath, int start, boolean isPe
                 .map(rules -> rules.getFirst().file());
     }
 
-    private int bits(String uid, List<List<Rule>> levels) {
+    private int bits(String uid, List<List<Resolved>> levels) {
         int bits = start;
-        Map<String, Rule> inherited = new HashMap<>();
-        for (List<Rule> level : levels) {
-            List<Rule> own = level.stream().filter(rule -> rule.uids().contains(uid)).toList();
-            own.forEach(rule -> inherited.merge(rule.subject(), rule, Rule::overriddenBy));
+        Map<String, Resolved> inherited = new HashMap<>();
+        for (List<Resolved> level : levels) {
+            List<Resolved> own = level.stream().filter(rule -> rule.uids().contains(uid)).toList();
+            own.forEach(rule -> inherited.merge(rule.subject(), rule, Resolved::overriddenBy));
             bits = isPerSubject ? apply(inherited.values(), start) : apply(own, bits);
             if (!Permissions.has(bits, Permissions.READ)) {
                 return 0;
@@ -58,10 +58,10 @@ record AccessRules(SortedMap<String, List<Rule>> byPath, int start, boolean isPe
         return bits;
     }
 
-    private static int apply(Collection<Rule> rules, int bits) {
+    private static int apply(Collection<Resolved> rules, int bits) {
         int mask = 0;
         int allowed = 0;
-        for (Rule rule : rules) {
+        for (Resolved rule : rules) {
             mask |= rule.mask();
             allowed |= rule.allowed();
         }

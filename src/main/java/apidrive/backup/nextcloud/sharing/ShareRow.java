@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 import apidrive.backup.nextcloud.source.Nextcloud;
-import apidrive.directory.base.secret.Argon2Hash;
 
 /**
  * A row of Nextcloud's table of shares. A text that is null there is empty here.
@@ -30,7 +29,6 @@ record ShareRow(long id, int type, String with, String owner, String initiator, 
     static final int LINK = 3;
     static final int EMAIL = 4;
 
-    private static final String ARGON2ID = "3|";
     private static final String ALL = """
             SELECT id, share_type, share_with, uid_owner, uid_initiator, parent, file_source, file_target, permissions,
                    stime, accepted, expiration, token, password, password_expiration_time, note, label, hide_download,
@@ -59,8 +57,7 @@ record ShareRow(long id, int type, String with, String owner, String initiator, 
 
     /** The hash of the password, if it has one that the drive can check. */
     Optional<String> argon2id() {
-        return Optional.of(password).filter(hash -> hash.startsWith(ARGON2ID))
-                .map(hash -> hash.substring(ARGON2ID.length())).filter(Argon2Hash::isSupported);
+        return Nextcloud.argon2id(password);
     }
 
     Party recipient() {

@@ -23,13 +23,15 @@ import com.google.common.collect.Lists;
 
 /**
  * Who has access to what in a Nextcloud. An import calls {@link #sendTeamFolders} before it copies the files, and
- * {@link #send} and {@link #compare} afterwards. For one thread.
+ * {@link #send} afterwards. For one thread.
  */
 public final class Sharing {
     private static final int PEOPLE_IN_REQUEST = 20;
     private static final String ENABLED = """
             SELECT userid, configvalue FROM oc_preferences WHERE appid = 'core' AND configkey = 'enabled'""";
 
+    private final Target target;
+    private final Report report;
     private final Items items;
     private final Trees trees;
     private final TeamFolders teams;
@@ -37,24 +39,22 @@ public final class Sharing {
     private Map<Long, String> groups;
     private Arrivals arrivals;
 
-    private Sharing(Nextcloud nextcloud, People people, Report report) {
+    /** Reads it all, and reports what will not arrive as it is. */
+    public Sharing(Nextcloud nextcloud, People people, Target target, Report report) {
+        this.target = target;
+        this.report = report;
         nextcloud.each(ENABLED, row -> {
             if ("false".equals(row.getString(2))) {
                 disabled.add(row.getString(1));
             }
         });
-        items = new Items(nextcloud.instance());
+        items = new Items(nextcloud.instance(), target, report);
         trees = new Trees(people, items, report);
         teams = new TeamFolders(nextcloud, people, trees, items, report);
         Locations locations = new Locations(nextcloud, people, teams);
         new ShareReader(nextcloud, people, disabled, teams, locations, report).read(trees, items);
         trees.finish(nextcloud, locations);
         new Marks(nextcloud, people, locations, items, report).read();
-    }
-
-    /** Reads it all, and reports what will not arrive as it is. */
-    public static Sharing read(Nextcloud nextcloud, People people, Report report) {
-        return new Sharing(nextcloud, people, report);
     }
 
     /** The ids of the files that must not arrive. */
@@ -66,21 +66,21 @@ public final class Sharing {
      * Ends what has ended or changed since an earlier run, and creates the groups for team folders and restricted
      * folders. Returns their spaces by the id of the folder that is their top.
      */
-    public Map<Long, String> sendTeamFolders(Target target, Names names, Report report) throws InterruptedException {
-        items.endOutdated(target, report);
-        groups = Map.copyOf(items.addGroups(target, teams.areas(), report));
+    public Map<Long, String> sendTeamFolders() throws InterruptedException {
+        items.endOutdated();
+        groups = Map.copyOf(items.addGroups(teams.areas()));
         return groups;
     }
 
     /** Adds the mounts, members, shares, favourites, tags and quotas. {@code places} finds a file by its old id. */
-    public void send(Target target, Names names, LongFunction<Optional<FilePath>> places, Report report)
-            throws InterruptedException {
+    public void send(Names names, LongFunction<Optional<FilePath>> places) throws InterruptedException {
         arrivals = new Arrivals(names, groups, places);
-        items.addMissing(target, arrivals, report);
+        items.addMissing(arrivals);
+        compare(names);
     }
 
     /** Reports the people who lack something that they have in Nextcloud, or have it at another path. */
-    public void compare(Target target, Names names, Report report) throws InterruptedException {
+    private void compare(Names names) throws InterruptedException {
         List<String> uids = trees.shown().keySet().stream()
                 .filter(uid -> !trees.shown().get(uid).isEmpty() && names.account(uid).isPresent())
                 // The drive shows nothing to a disabled account, so only a refusal casts doubt on its tree.

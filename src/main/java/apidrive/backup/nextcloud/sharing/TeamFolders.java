@@ -102,7 +102,7 @@ final class TeamFolders {
 
     private void add(Row row, CachedFile top, List<Rule> ruleRows, Map<Long, CachedFile> files) {
         Map<String, Integer> granted = granted(row);
-        SortedMap<String, List<AccessRules.Rule>> rules = new TreeMap<>(Map.of(top.path(), new ArrayList<>()));
+        SortedMap<String, List<AccessRules.Resolved>> rules = new TreeMap<>(Map.of(top.path(), new ArrayList<>()));
         for (Rule rule : ruleRows) {
             CachedFile file = files.get(rule.file());
             rules.computeIfAbsent(file.path(), _ -> new ArrayList<>()).add(rule(rule, file, row, granted.keySet()));
@@ -156,17 +156,17 @@ final class TeamFolders {
         return granted;
     }
 
-    private AccessRules.Rule rule(Rule rule, CachedFile file, Row folder, Set<String> everybody) {
+    private AccessRules.Resolved rule(Rule rule, CachedFile file, Row folder, Set<String> everybody) {
         String subject = rule.type() + " " + rule.id();
         Set<String> uids = rule.type().equals("user") ? Set.of(rule.id())
                 : rule.type().equals("group") ? people.groups().get(rule.id()) : null;
         if (uids != null) {
-            return new AccessRules.Rule(file, subject, uids, rule.mask(), rule.allowed());
+            return new AccessRules.Resolved(file, subject, uids, rule.mask(), rule.allowed());
         }
         report.add(UNKNOWN, folder.name() + ": " + rule.id());
         if (Permissions.has(rule.mask(), Permissions.READ)) {
             everybody.forEach(uid -> report.addOtherTree(uid, folder.name() + " has a rule for unknown people"));
         }
-        return new AccessRules.Rule(file, subject, everybody, rule.mask() & ~rule.allowed(), 0);
+        return new AccessRules.Resolved(file, subject, everybody, rule.mask() & ~rule.allowed(), 0);
     }
 }

@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import apidrive.client.cli.CommandFailure;
 import apidrive.client.cli.ExitCode;
 import apidrive.common.sql.Sql;
+import apidrive.directory.base.secret.Argon2Hash;
 
 /**
  * An installed Nextcloud, which is only read: its settings, its database and its data folder. Methods throw a
@@ -26,6 +27,7 @@ import apidrive.common.sql.Sql;
  * in double quotes. Each is a transaction of its own, so that a run of days does not hold up the database's clean-up.
  */
 public final class Nextcloud implements AutoCloseable {
+    private static final String ARGON2ID = "3|";
     private static final String DEFAULT_PREFIX = "oc_";
     private static final int CHECK_SECONDS = 10;
     private static final String APP_SETTING = "SELECT configvalue FROM oc_appconfig WHERE appid = ? AND configkey = ?";
@@ -59,6 +61,16 @@ public final class Nextcloud implements AutoCloseable {
     /** The id by which the drive remembers what it has from this Nextcloud. */
     public String instance() {
         return config.require("instanceid");
+    }
+
+    public boolean isInMaintenance() {
+        return config().text("maintenance").filter("true"::equals).isPresent();
+    }
+
+    /** Returns a stored hash of a password without Nextcloud's prefix, if the drive can check it. */
+    public static Optional<String> argon2id(String stored) {
+        return Optional.ofNullable(stored).filter(hash -> hash.startsWith(ARGON2ID))
+                .map(hash -> hash.substring(ARGON2ID.length())).filter(Argon2Hash::isSupported);
     }
 
     public Path dataFolder() {

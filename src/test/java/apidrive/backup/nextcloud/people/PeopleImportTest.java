@@ -310,10 +310,9 @@ class PeopleImportTest {
         nextcloud.importInto(node);
         Report report = new Report();
         try (Nextcloud source = nextcloud.open(); Target target = nextcloud.target(node)) {
-            People people = People.read(source, report);
-            people.preview(target, report);
+            People people = new People(source, target, report);
             report.addOtherTree("max", "a share is missing");
-            people.sendDevices(target, report);
+            people.sendDevices();
         }
 
         app(LAPTOP).get(USER).is(401);

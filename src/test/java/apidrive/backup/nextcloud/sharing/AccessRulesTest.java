@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Ada is in two groups. */
 class AccessRulesTest {
-    private final SortedMap<String, List<AccessRules.Rule>> rules = new TreeMap<>();
+    private final SortedMap<String, List<AccessRules.Resolved>> rules = new TreeMap<>();
 
     @Test
     void allowing_wins_on_one_folder_and_inner_rules_override() {
@@ -35,7 +35,8 @@ class AccessRulesTest {
         assertThat(new AccessRules(rules, 31, false).at("a/b").applyAsInt("ada")).isZero();
     }
 
-    private static AccessRules.Rule rule(String group, int mask, int allowed) {
-        return new AccessRules.Rule(new CachedFile(1, 1, "", true, 0, ""), group, Set.of("ada"), mask, allowed);
+    private static AccessRules.Resolved rule(String group, int mask, int allowed) {
+        return new AccessRules.Resolved(new CachedFile(1, 1, 0, "", true, 0, "", 0, 0, false), group,
+                Set.of("ada"), mask, allowed);
     }
 }
