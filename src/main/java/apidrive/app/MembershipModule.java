@@ -3,12 +3,10 @@ package apidrive.app;
 import static apidrive.common.problem.Problem.NOT_READY;
 
 import java.net.InetAddress;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 
 import apidrive.api.peer.PeerHandler;
 import apidrive.chunk.Slots;
@@ -44,7 +42,7 @@ final class MembershipModule implements AutoCloseable {
         this.addresses = new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName);
         this.signer = new RequestSigner(network.name(), network.partitionBits(), context.keys().network(), own.key(),
                 context.clock());
-        this.client = new PeerClient(signer, addresses, tls(), context.metrics());
+        this.client = new PeerClient(signer, addresses, context.metrics());
         long slots = config.chunks().slots();
         long weight = slots;  // so all nodes fill at the same pace
         Profile profile = new Profile(config.url(), config.zone(), network.group(), slots, weight,
@@ -106,14 +104,5 @@ final class MembershipModule implements AutoCloseable {
     public void close() {
         membership.close();
         client.close();
-    }
-
-    /** Returns the default TLS context, which uses the JVM's trust store. */
-    private static SSLContext tls() {
-        try {
-            return SSLContext.getDefault();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no usable default for TLS: " + e.getMessage(), e);
-        }
     }
 }

@@ -1,10 +1,8 @@
 package apidrive.backup.keys;
 
 import java.net.InetAddress;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
-import javax.net.ssl.SSLContext;
 
 import apidrive.cluster.membership.member.NodeKey;
 import apidrive.cluster.transport.PeerAddress;
@@ -22,11 +20,7 @@ public final class CommandPeers {
         NodeConfig.Network network = config.network();
         RequestSigner signer = new RequestSigner(network.name(), network.partitionBits(),
                 NodeKeys.read(config).network(), NodeKey.generate(new SecureRandom()), InstantSource.system());
-        try {
-            return new PeerClient(signer, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName),
-                    SSLContext.getDefault(), new SimpleMeterRegistry());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Java has no default settings for TLS", e);
-        }
+        return new PeerClient(signer, new PeerAddress(network.allowPrivatePeers(), InetAddress::getAllByName),
+                new SimpleMeterRegistry());
     }
 }

@@ -1,16 +1,13 @@
 package apidrive.cluster.transport;
 
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -21,9 +18,7 @@ import javax.net.ssl.SSLContext;
 
 import apidrive.common.job.Futures;
 import apidrive.common.job.Threads;
-import apidrive.common.problem.Problem;
 import apidrive.common.problem.ProblemException;
-import apidrive.common.wire.Document;
 import apidrive.common.wire.Format;
 import apidrive.common.wire.NodeId;
 import com.github.benmanes.caffeine.cache.Cache;
@@ -49,8 +44,6 @@ import org.apache.hc.core5.pool.PoolConcurrencyPolicy;
 import org.apache.hc.core5.reactor.IOReactorConfig;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Calls peers over pooled HTTP/1.1 connections. Connects only to addresses that {@link PeerAddress} allows, but uses
@@ -58,9 +51,7 @@ import org.slf4j.LoggerFactory;
  * of every answer. Thread-safe.
  */
 public final class PeerClient implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(10);
     // servers close idle connections after 20 s (Tomcat) or more
     private static final TimeValue IDLE_TIMEOUT = TimeValue.ofSeconds(10);
     private static final Duration IDLE_CHECK = Duration.ofSeconds(5);
@@ -79,12 +70,13 @@ public final class PeerClient implements AutoCloseable {
     /** How many milliseconds each peer's clock is ahead of this node's, according to its last refusal. */
     private final Cache<URI, Long> clockOffsets = Caffeine.newBuilder().maximumSize(MAX_HOSTS)
             .executor(Runnable::run).build();
-    /** Warnings logged in the last ten minutes; each is logged once in that time. */
-    private final Cache<String, Boolean> warned =
-            Caffeine.newBuilder().maximumSize(MAX_HOSTS).expireAfterWrite(WARNING_INTERVAL)
-            .executor(Runnable::run).build();
+    private final Refusals refusals = new Refusals();
 
-    /** Creates a client that trusts the certificates of {@code tls}, usually {@link SSLContext#getDefault()}. */
+    /** Creates a client that trusts the certificates in the JVM's trust store. */
+    public PeerClient(RequestSigner signer, PeerAddress addresses, MeterRegistry metrics) {
+        this(signer, addresses, defaultTls(), metrics);
+    }
+
     public PeerClient(RequestSigner signer, PeerAddress addresses, SSLContext tls, MeterRegistry metrics) {
         this.signer = signer;
         this.addresses = addresses;
@@ -157,7 +149,7 @@ public final class PeerClient implements AutoCloseable {
         });
         hosts.resolve(PeerAddress.stripBrackets(peer.getHost())).whenComplete((known, failure) -> {
             if (failure != null) {
-                answer.completeExceptionally(translate(peer, failure));
+                answer.completeExceptionally(PeerFailure.of(peer, failure));
             } else if (!answer.isDone()) {
                 Request request = new Request(node, peer, path, body, RequestSigner.digest(body), maxBytes, answer);
                 queues.enqueue(peer, path, answer,
@@ -196,6 +188,14 @@ public final class PeerClient implements AutoCloseable {
         hosts.close();
         connections.close(CloseMode.IMMEDIATE);
         client.close(CloseMode.GRACEFUL);
+    }
+
+    private static SSLContext defaultTls() {
+        try {
+            return SSLContext.getDefault();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java has no usable default for TLS: " + e.getMessage(), e);
+        }
     }
 
     private static byte[] await(CompletableFuture<byte[]> answer) {
@@ -275,74 +275,13 @@ public final class PeerClient implements AutoCloseable {
 
     private byte[] verify(Request request, String proof, BoundedAnswer.Received received) {
         if (!received.isSuccess()) {
-            throw refusal(request, received);
+            throw refusals.read(request.peer(), received, request.node().filter(signer.id()::equals).isPresent());
         }
         if (!signer.isAuthentic(proof, received.body(), received.field(RequestSigner.PROOF))) {
             throw new PeerFailure(PeerFailure.Kind.NOT_A_PEER,
                     request.peer() + " does not prove that it knows the network's key", null);
         }
         return received.body();
-    }
-
-    private RuntimeException refusal(Request request, BoundedAnswer.Received received) {
-        try {
-            Document document = Format.JSON.readDocument(received.body());
-            Optional<Problem> problem = document.text("type").flatMap(Problem::ofType);
-            if (problem.isPresent()) {
-                String detail = request.peer() + ": " + document.text("detail").orElse(problem.get().title());
-                return retryAfter(received).map(wait -> problem.get().because(detail, wait))
-                        .orElseGet(() -> problem.get().because(detail));
-            }
-        } catch (ProblemException e) {
-            return notAPeer(request, received, e);
-        }
-        return notAPeer(request, received, null);
-    }
-
-    private PeerFailure notAPeer(Request request, BoundedAnswer.Received received, Exception cause) {
-        int status = received.head().getCode();
-        String message = request.peer() + " answers with status " + status
-                + ", and the answer is not from an API Drive node";
-        boolean isSelf = request.node().filter(signer.id()::equals).isPresent();  // a node calls itself while starting
-        if (!isSelf && warned.asMap().putIfAbsent(message, Boolean.TRUE) == null) {
-            LOG.warn("{}. {}", message, switch (status) {
-                case 502, 504 -> "A proxy in front of that node cannot reach it.";
-                case 503 -> "That node is probably stopping.";
-                default -> "If a proxy is in front of that node, it refuses calls between nodes; "
-                        + "compare it with ops/nginx/apidrive.conf.";
-            });
-        }
-        return new PeerFailure(PeerFailure.Kind.NOT_A_PEER, message, cause);
-    }
-
-    private static Optional<Duration> retryAfter(BoundedAnswer.Received received) {
-        String seconds = received.field("Retry-After");
-        return seconds != null && seconds.matches("\\d{1,6}")
-                ? Optional.of(Duration.ofSeconds(Long.parseLong(seconds)))
-                : Optional.empty();
-    }
-
-    /** Translates a failure of the HTTP client into a {@link PeerFailure}; a cancellation is returned unchanged. */
-    private static RuntimeException translate(URI peer, Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof PeerFailure known) {
-                return known;
-            }
-        }
-        if (failure instanceof CancellationException cancelled) {
-            return cancelled;
-        }
-        PeerFailure.Kind kind = failure instanceof SocketTimeoutException ? PeerFailure.Kind.TIMED_OUT
-                : PeerFailure.Kind.UNREACHABLE;
-        return new PeerFailure(kind, peer + ": " + describe(failure), failure);
-    }
-
-    private static String describe(Throwable failure) {
-        if (failure instanceof ConnectException) {
-            return "connection refused";
-        }
-        boolean hasMessage = failure instanceof IOException && failure.getMessage() != null;
-        return hasMessage ? failure.getMessage() : failure.toString();
     }
 
     /** A call; {@code digest} is that of its body. */
@@ -362,7 +301,7 @@ public final class PeerClient implements AutoCloseable {
 
         @Override
         public void failed(Exception failure) {
-            target.completeExceptionally(translate(peer, failure));
+            target.completeExceptionally(PeerFailure.of(peer, failure));
         }
 
         @Override

@@ -1,5 +1,11 @@
 package apidrive.cluster.transport;
 
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.util.concurrent.CancellationException;
+
 /**
  * A call to a peer was not sent or got no usable answer. A problem that the peer reports is a ProblemException
  * instead.
@@ -25,6 +31,28 @@ public final class PeerFailure extends RuntimeException {
     public PeerFailure(Kind kind, String message, Throwable cause) {
         super(message, cause);
         this.kind = kind;
+    }
+
+    /** Translates a failure of the HTTP client into a {@link PeerFailure}; a cancellation is returned unchanged. */
+    static RuntimeException of(URI peer, Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof PeerFailure known) {
+                return known;
+            }
+        }
+        if (failure instanceof CancellationException cancelled) {
+            return cancelled;
+        }
+        Kind kind = failure instanceof SocketTimeoutException ? Kind.TIMED_OUT : Kind.UNREACHABLE;
+        return new PeerFailure(kind, peer + ": " + describe(failure), failure);
+    }
+
+    private static String describe(Throwable failure) {
+        if (failure instanceof ConnectException) {
+            return "connection refused";
+        }
+        boolean hasMessage = failure instanceof IOException && failure.getMessage() != null;
+        return hasMessage ? failure.getMessage() : failure.toString();
     }
 
     public Kind kind() {
