@@ -251,24 +251,17 @@ final class DriveModule implements AutoCloseable {
         return reads;
     }
 
-    FileImportResource importResource() {
-        return new FileImportResource(new ImportedFiles(directory, context.directoryDatabase()), drives);
-    }
-
-    ReadResource readResource() {
+    List<Object> resources() {
         Database database = context.directoryDatabase();
-        return new ReadResource(access.authenticator(), new ReadSearch(database, reads),
-                access.shares(directory, database));
+        return List.of(new FileImportResource(new ImportedFiles(directory, database), drives),
+                new ReadResource(access.authenticator(), new ReadSearch(database, reads),
+                        access.shares(directory, database)),
+                new WebhookResource(access.authenticator(),
+                        new Webhooks(directory, database, access.stores(database)::mayAdd), receivers));
     }
 
     List<Handler> handlers() {
         return handlers;
-    }
-
-    WebhookResource webhookResource() {
-        Database database = context.directoryDatabase();
-        return new WebhookResource(access.authenticator(),
-                new Webhooks(directory, database, access.stores(database)::mayAdd), receivers);
     }
 
     /** The admin routes for files, and those of the older protocols. */

@@ -319,9 +319,7 @@ public final class Node implements AutoCloseable {
         all.addAll(keys.resources(access.authenticator()));
         all.addAll(signOn.resources(access.authenticator()));
         all.addAll(backup.resources(jobs));
-        all.add(drive.webhookResource());
-        all.add(drive.readResource());
-        all.add(drive.importResource());
+        all.addAll(drive.resources());
         all.addAll(owners.resources(drive.directory()));
         all.addAll(objects.resources());
         all.addAll(stores.resources());
