@@ -50,6 +50,18 @@ public final class NextcloudImport {
         sharing = new Sharing(nextcloud, people, target, report);
         files = new FileImport(nextcloud, people.uids(), sharing.withheld(), report);
         Omissions.report(nextcloud, report);
+        requireSamePeople();
+    }
+
+    /** Nextcloud can give the uid of a deleted person to a new one, who must not get that person's account. */
+    private void requireSamePeople() throws InterruptedException {
+        for (Map.Entry<String, String> account : people.earlierAccounts().entrySet()) {
+            if (files.hasFilesOfFormerOwner(target, account.getValue(), account.getKey())) {
+                throw new CommandFailure(ExitCode.FAILED, "the person " + account.getKey() + " in Nextcloud is not "
+                        + "the one of the earlier runs, because the home folder is new. Hand over or delete the "
+                        + "account " + account.getValue() + " on the drive, and run the import again.");
+            }
+        }
     }
 
     /** Prints what will arrive, what will not, and the room and time that a first run needs. */

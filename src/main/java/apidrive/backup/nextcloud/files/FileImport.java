@@ -1,6 +1,7 @@
 package apidrive.backup.nextcloud.files;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -44,6 +45,8 @@ public final class FileImport {
     /** The ids of what the drive lacks, and of the folders above it. */
     private final Set<Long> incomplete = new HashSet<>();
     private final Set<String> incompleteHomes = new HashSet<>();
+    /** The ids of the top folders of the homes, by uid. */
+    private final Map<String, Long> homeTops = new HashMap<>();
     private long versions;
     private long bytes;
     private long currentBytes;
@@ -64,7 +67,12 @@ public final class FileImport {
         storages = hasObjectStore ? List.of() : Storage.all(nextcloud, uids, report, incompleteHomes::add);
         for (Storage storage : storages) {
             StorageReader reader = new StorageReader(nextcloud, storage, withheld, report);
-            reader.files().ifPresent(top -> count(top, reader.trash(top)));
+            reader.files().ifPresent(top -> {
+                count(top, reader.trash(top));
+                if (storage.team().isEmpty()) {
+                    homeTops.put(storage.name(), top.id());
+                }
+            });
             noteIncomplete(storage, reader);
         }
         reportPeopleWhoLackFiles();
@@ -78,6 +86,18 @@ public final class FileImport {
     /** The bytes of the {@link #versions}. */
     public long bytes() {
         return bytes;
+    }
+
+    /**
+     * Whether an account has imported files, and all are from an earlier home than the one that the uid has now.
+     * Nextcloud deletes a home with its owner, and the ids of its files only grow.
+     */
+    public boolean hasFilesOfFormerOwner(Target target, String account, String uid) throws InterruptedException {
+        Long top = homeTops.get(uid);
+        Collection<DriveEntry> imported = new DriveSpace(target, nextcloud.instance(), account,
+                new Names(Map.of(), Map.of())).read().imported().values();
+        return !imported.isEmpty() && (top == null || imported.stream().flatMap(entry -> entry.origin().stream())
+                .noneMatch(origin -> origin.fileId() > top || origin.place().startsWith(top + "/")));
     }
 
     /**

@@ -1,5 +1,6 @@
 package apidrive.backup.nextcloud.people;
 
+import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
 import java.util.ArrayList;
@@ -63,6 +64,13 @@ public final class People {
     /** Returns the uids in each group, by its gid. */
     public Map<String, Set<String>> groups() {
         return Collections.unmodifiableMap(users.members);
+    }
+
+    /** Returns the names of the accounts that an earlier run has brought, by uid. */
+    public Map<String, String> earlierAccounts() {
+        return users.people.values().stream()
+                .filter(person -> plan.existing(person).flatMap(KnownAccount::sourceId).isPresent())
+                .collect(toMap(User::id, plan::name));
     }
 
     /** Creates and updates the groups and accounts, and disables those that Nextcloud has deleted. */

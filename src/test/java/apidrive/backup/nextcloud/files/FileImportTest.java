@@ -353,6 +353,21 @@ class FileImportTest {
         assertThat(tree()).isEmpty();
     }
 
+    @Test
+    void a_new_person_with_the_name_of_a_deleted_one_does_not_get_that_account() {
+        nextcloud.file(home + "diary", "private");
+        nextcloud.importInto(node);
+        nextcloud.sql("DELETE FROM oc_storages WHERE id = ?", "home::" + uid);
+        nextcloud.delete(uid);
+        assertThat(nextcloud.run(node).err()).as("before the first sign-in").contains("is not the one", uid);
+
+        nextcloud.home(uid);
+        nextcloud.file(home + "welcome", "new");
+
+        assertThat(nextcloud.run(node).code()).isEqualTo(ExitCode.FAILED);
+        assertThat(tree()).containsExactly("diary");
+    }
+
     /** Records an item of Nextcloud's trash, and returns the path that it must have. */
     private String inTrash(String folder, String name) {
         nextcloud.sql("INSERT INTO oc_files_trash VALUES (?, ?, ?, ?, ?)", name, uid, Long.toString(DELETED), folder,
