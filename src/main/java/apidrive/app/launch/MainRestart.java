@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -54,6 +55,9 @@ final class MainRestart {
     private static void restart(List<String> options, String variable, String value) {
         try (Arena arena = Arena.ofConfined()) {
             List<String> words = read(COMMAND_LINE);
+            if (words.stream().anyMatch(MainRestart::namesPipe)) {
+                throw new IOException("a pipe with arguments cannot be read twice");
+            }
             words.addAll(1, options);
             List<String> environment = read(COMMAND_LINE.resolveSibling("environ"));
             environment.removeIf(entry -> entry.startsWith(variable + "="));
@@ -67,6 +71,12 @@ final class MainRestart {
         } catch (Throwable e) {
             System.err.println("apidrive: cannot start Java again, and continues without that: " + e);
         }
+    }
+
+    /** Java reads further arguments from the file whose name follows an {@code @}. */
+    private static boolean namesPipe(String word) {
+        File file = new File(word.replaceFirst("^@", ""));
+        return word.startsWith("@") && file.exists() && !file.isFile() && !file.isDirectory();
     }
 
     /** Reads strings that each end in a zero byte. */

@@ -72,6 +72,18 @@ class ServeIT {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void keeps_the_arguments_that_java_has_read_from_a_pipe() throws Exception {
+        ProcessBuilder builder = new ProcessBuilder("bash", "-c", "exec \"$0\" @<(echo -jar) \"$1\" serve --sloots",
+                System.getProperty("java.home") + "/bin/java", System.getProperty("apidrive-test.war"));
+        builder.environment().remove("JDK_JAVA_OPTIONS");
+        Process java = builder.redirectErrorStream(true).start();
+
+        assertThat(java.inputReader().readAllAsString()).contains("--sloots");
+        assertThat(java.waitFor()).isEqualTo(2);
+    }
+
+    @Test
     void refuses_a_second_node_in_its_folder_and_stops_in_order() throws Exception {
         String data = folder.resolve("data").toString();
         try (Clients clients = new Clients();
