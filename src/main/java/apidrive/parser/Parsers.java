@@ -44,6 +44,10 @@ public final class Parsers implements AutoCloseable {
         this.limits = limits;
         this.isConfined = isConfined;
         this.requests = spareMib < 0 ? jobs : new Bulkhead(PROCESSES_FOR_REQUESTS, TOO_MANY);
+        if (spareMib < 0) {
+            LOG.warn("previews and background jobs share one process, because memory is short missingMib={}",
+                    -spareMib);
+        }
     }
 
     /** Whether the processes run in a {@link Sandbox}. Otherwise they have all rights of the node's user. */

@@ -29,6 +29,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 
+import apidrive.testing.LogRecorder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -114,7 +115,10 @@ class ParsersTest {
 
     @Test
     void a_small_machine_has_one_process_for_requests_and_jobs() throws Exception {
-        parsers = new Parsers(ParserLimits.DEFAULT, false, -1);
+        try (LogRecorder log = new LogRecorder()) {
+            parsers = new Parsers(ParserLimits.DEFAULT, false, -1);
+            assertThat(log.lines()).anyMatch(line -> line.contains("share one process"));
+        }
         Callable<String> request = () -> run("pid");
         Callable<String> job = () -> new String(parsers.runForJob(Obedient.class, "pid", ONE_BYTE), UTF_8);
 
