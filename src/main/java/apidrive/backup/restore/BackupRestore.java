@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 
 import apidrive.backup.Console;
@@ -160,7 +161,7 @@ public final class BackupRestore {
     }
 
     /** Returns the pins of the items that neither the object store nor the backup has. */
-    private Set<UUID> restorePieces(Database directory, PointReader point) throws IOException {
+    private Set<UUID> restorePieces(Database directory, PointReader point, AtomicLong written) throws IOException {
         PieceTables tables = PieceTables.of(directory, config);
         Optional<Store> store = tables.stores().objectStore();
         if (store.isEmpty()) {
@@ -170,8 +171,10 @@ public final class BackupRestore {
         try (ObjectStoreAccess access = new ObjectStoreAccess(config, directory);
              Progress progress = console.progress("fill the object store", 0)) {
             LargePieces large = tables.large(access, threads, InstantSource.system());
-            return new PieceRestore(point, new RestoreRows(directory), large).run(store.get(), progress,
-                    (pin, cause) -> warnOfMissing(new Contents(directory).name(pin), cause, progress));
+            return new PieceRestore(point, new RestoreRows(directory), large).run(store.get(), bytes -> {
+                written.addAndGet(bytes);
+                progress.advance(bytes);
+            }, (pin, cause) -> warnOfMissing(new Contents(directory).name(pin), cause, progress));
         } catch (ProblemException e) {
             throw new CommandFailure(ExitCode.INCOMPLETE, "The object store does not work: " + e.detail() + ". Run "
                     + "this again when it does, name another bucket in the settings, or add --onto-servers.");
@@ -190,7 +193,8 @@ public final class BackupRestore {
         Database directory = node.directory().database();
         RestoreRows rows = new RestoreRows(directory);
         long done = rows.unfinished().map(RestoreRows.Unfinished::items).orElse(0L);
-        Set<UUID> missing = new HashSet<>(restorePieces(directory, point));
+        AtomicLong pieceBytes = new AtomicLong();
+        Set<UUID> missing = new HashSet<>(restorePieces(directory, point, pieceBytes));
         Path folder = TemporaryFiles.createFolder();
         try (ChunkTarget target = plan.nodes() == 1 ? new OneNode(config, node)
                 : RunningNetwork.connect(config, plan.nodes(), slots(point));
@@ -201,7 +205,7 @@ public final class BackupRestore {
             missing.addAll(chunks.run(catalog, done, progress, (item, cause) ->
                     warnOfMissing(item.describe(new Contents(directory).name(item.pin())), cause, progress)));
             progress.hide();
-            console.print("Stored " + Console.transferred(chunks.bytes(), start) + ".");
+            console.print("Stored " + Console.transferred(pieceBytes.get() + chunks.bytes(), start) + ".");
             return finish(rows, missing, point);
         } finally {
             DiskFiles.deleteTree(folder);

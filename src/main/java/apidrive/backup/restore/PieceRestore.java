@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 
 import apidrive.backup.PointReader;
-import apidrive.client.cli.Progress;
 import apidrive.common.problem.ProblemException;
 import apidrive.directory.dumps.catalog.RestoreRows;
 import apidrive.directory.dumps.catalog.RestoreRows.LostPiece;
@@ -30,7 +30,8 @@ record PieceRestore(PointReader point, RestoreRows rows, LargePieces large) {
     private static final Instant SUSPECT_BEFORE = Instant.EPOCH.plusSeconds(1);  // a listing resets verified_at
 
     /** Returns the pins of the items that neither the store nor the backup has. Throws the errors of the store. */
-    Set<UUID> run(Store store, Progress progress, BiConsumer<UUID, ProblemException> onMissing) throws IOException {
+    Set<UUID> run(Store store, LongConsumer onWritten, BiConsumer<UUID, ProblemException> onMissing)
+            throws IOException {
         markLost(store.address());
         Set<UUID> missing = new HashSet<>();
         Optional<LostPiece> next = rows.nextLostPiece(LostPiece.START);
@@ -39,7 +40,7 @@ record PieceRestore(PointReader point, RestoreRows rows, LargePieces large) {
             Piece piece = large.pieces().require(lost.set(), lost.stripe()).pieces().get(0);
             try {
                 large.writeAgain(piece, point.open(lost.pin()), (long) lost.stripe() * lost.set().stripeBytes());
-                progress.advance(piece.size());
+                onWritten.accept(piece.size());
             } catch (ProblemException e) {
                 if (e.problem() != OBJECT_NOT_FOUND && e.problem() != DIGEST_MISMATCH) {
                     throw e;
@@ -63,11 +64,8 @@ record PieceRestore(PointReader point, RestoreRows rows, LargePieces large) {
         Optional<Piece> suspect = large.pieces().nextToVerify(store.id(), SUSPECT_BEFORE);
         while (suspect.isPresent()) {
             Piece piece = suspect.get();
-            if (piece.isDamaged()) {
-                large.pieces().recordCheck(piece.place().orElseThrow(), false, large.clock().instant());
-            } else {
-                large.verify(piece);
-            }
+            large.pieces().recordCheck(piece.place().orElseThrow(), !piece.isDamaged() && large.isIntact(piece),
+                    large.clock().instant());
             suspect = large.pieces().nextToVerify(store.id(), SUSPECT_BEFORE);
         }
     }

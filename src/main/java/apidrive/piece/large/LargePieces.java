@@ -40,22 +40,27 @@ public record LargePieces(Pieces pieces, PieceDeletions deletions, StoreStates s
         return new LargePieces(pieces, deletions, states, stores, executor, clock, true);
     }
 
-    /**
-     * Reads one random block of a piece, or all blocks if it is marked as damaged, and records the result. Returns
-     * whether they are intact. Throws STORE_UNAVAILABLE.
-     */
+    /** Records and returns whether a piece {@link #isIntact}. Logs new damage. */
     public boolean verify(Piece piece) {
+        if (!isIntact(piece)) {
+            markDamaged(piece);
+            return false;
+        }
+        pieces.recordCheck(piece.place().orElseThrow(), true, clock.instant());
+        return true;
+    }
+
+    /** Reads one random block of a piece, or all blocks if it is marked as damaged. Throws STORE_UNAVAILABLE. */
+    public boolean isIntact(Piece piece) {
         int sample = ThreadLocalRandom.current().nextInt(piece.size());
         try (BlockReader blocks =
                 piece.isDamaged() ? openBlocks(piece, 0, piece.size()) : openBlocks(piece, sample, sample + 1)) {
             while (blocks.hasNext()) {
                 if (blocks.next().isEmpty()) {
-                    markDamaged(piece);
                     return false;
                 }
             }
         }
-        pieces.recordCheck(piece.place().orElseThrow(), true, clock.instant());
         return true;
     }
 

@@ -36,6 +36,7 @@ import apidrive.client.cli.ExitCode;
 import apidrive.common.config.NodeConfig;
 import apidrive.directory.features.store.Piece;
 import apidrive.piece.cloud.TestBucket;
+import apidrive.testing.LogRecorder;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
 import apidrive.testing.TestDatabase;
@@ -165,8 +166,12 @@ class ObjectStoreBackupIT {
         original.texts("SELECT 'apidrive-' || store || '/' || key FROM directory.piece WHERE size = ?",
                 LAST_PART.length).forEach(this::deleteObject);
 
-        assertThat(restore(FEW_SLOTS, Mode.NORMAL)).as("%s", output).isEqualTo(ExitCode.DONE);
+        try (LogRecorder log = new LogRecorder()) {
+            assertThat(restore(FEW_SLOTS, Mode.NORMAL)).as("%s", output).isEqualTo(ExitCode.DONE);
+            assertThat(log.lines()).noneMatch(line -> line.contains("has lost or changed"));
+        }
 
+        assertThat(output.toString()).containsPattern("Stored [\\d.]+ MB");
         assertThat(bucket.objects()).isEqualTo(objects);
         assertThat(modifiedAt(kept)).isEqualTo(keptAt);
         assertThat(restored.number("SELECT count(*) FROM directory.piece WHERE NOT is_damaged")).isEqualTo(4);
