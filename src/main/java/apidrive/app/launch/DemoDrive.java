@@ -88,7 +88,7 @@ final class DemoDrive {
 
     private void addCompany() throws IOException, InterruptedException {
         String password = Passwords.random().substring(0, PASSWORD_LENGTH);
-        SecretFile.replace(plan.passwordFile(), List.of(password));
         new DemoCompany(admin, password).moveIn();
+        SecretFile.replace(plan.passwordFile(), List.of(password));  // the greeting offers a sign-in only with this
     }
 }
