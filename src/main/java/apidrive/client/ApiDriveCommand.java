@@ -39,7 +39,6 @@ import apidrive.client.login.LoginCommand;
 import apidrive.client.login.LogoutCommand;
 import apidrive.client.storage.StorageCommand;
 import apidrive.client.storage.WebhookCommand;
-import apidrive.common.config.ConfigException;
 import apidrive.common.wire.Durations;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
@@ -112,10 +111,6 @@ public final class ApiDriveCommand {
     }
 
     private static int failure(Exception failure, CommandLine command, ParseResult parsed) {
-        if (failure instanceof ConfigException) {
-            command.getErr().println("apidrive: " + failure.getMessage());  // one line for each setting
-            return ExitCode.USAGE;
-        }
         command.getErr().println("apidrive: "
                 + Table.printable(failure.getMessage() == null ? failure.toString() : failure.getMessage()));
         return failure instanceof CommandFailure known ? known.exitCode() : ExitCode.FAILED;

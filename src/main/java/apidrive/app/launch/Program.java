@@ -8,9 +8,12 @@ import java.util.stream.Stream;
 
 import apidrive.backup.nextcloud.ImportCommand;
 import apidrive.client.ApiDriveCommand;
+import apidrive.client.cli.ExitCode;
+import apidrive.common.config.ConfigException;
 import apidrive.common.os.QuickCompiler;
 import apidrive.common.tls.HelloExtensions;
 import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
 
 /** Runs the command line after {@link Main} has unpacked its libraries. */
 public final class Program {
@@ -35,6 +38,14 @@ public final class Program {
             Stream.of(new AdminLinkCommand(), new JoinTokenCommand(), new DirectoryCommand(), new KeysCommand(),
                     new BackupCommand(), new RestoreBackupCommand(), new ExportCommand(), new MigrateCommand(),
                     new SqlCommand()).forEach(command -> all.addSubcommand(SettingOptions.addedTo(command)));
+        });
+        IExecutionExceptionHandler others = commands.getExecutionExceptionHandler();
+        commands.setExecutionExceptionHandler((failure, command, parsed) -> {
+            if (!(failure instanceof ConfigException)) {
+                return others.handleExecutionException(failure, command, parsed);
+            }
+            command.getErr().println("apidrive: " + failure.getMessage());  // one line for each setting
+            return ExitCode.USAGE;
         });
         return commands.setExecutionStrategy(parsed -> {
             CommandLine last = parsed.asCommandLineList().getLast();
