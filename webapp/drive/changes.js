@@ -5,7 +5,6 @@ import { el } from '../shared/dom.js';
 import { list, sentence } from '../shared/format.js';
 import { button, confirmAction, form, openDialog, submit } from '../shared/forms.js';
 import { helpFor } from '../shared/help.js';
-import { ObjectLocked } from '../shared/http.js';
 import { t } from '../shared/language.js';
 import { numbered } from '../shared/names.js';
 import { poll } from '../shared/poll.js';
@@ -22,11 +21,12 @@ import { countOf, itemOf, itemsOf } from './trash-groups.js';
 
 const MOST_COPIES = 100; // numbered names that a copy or a restore tries
 const PROGRESS_INTERVAL = 700; // ms
+/** Plainer words for the most common refusals. For all others, the server says more. */
 const REASONS = {
-  401: t('You are signed out. Reload the page to sign in.'),
-  403: t('You are not allowed to do this.'),
-  404: t('It is no longer there.'),
-  409: t('The folder already has something with this name. Rename that first.'),
+  unauthenticated: t('You are signed out. Reload the page to sign in.'),
+  forbidden: t('You are not allowed to do this.'),
+  'file-not-found': t('It is no longer there.'),
+  'file-exists': t('The folder already has something with this name. Rename that first.'),
 };
 
 /** What to say of the items that were changed, and of those that were not. */
@@ -227,7 +227,7 @@ const restoreGroup = async (row) => (await api.restoreGroup(row) > 0 ? itemsOf([
 
 const restoreItem = (item) =>
   api.restore(item)
-    .then(() => [], (failure) => (failure.status === 409 ? [item] : Promise.reject(failure)));
+    .then(() => [], (failure) => (failure.problem === 'file-exists' ? [item] : Promise.reject(failure)));
 
 function offerOtherNames(items) {
   const dialog = openDialog(items.length === 1 ? t('The name is taken') : t('Some names are taken'));
@@ -317,7 +317,7 @@ async function toFreeName(put, item, folder, number) {
   try {
     await put(item, into(folder, item, number === 1 ? item.Name : numberedName(item, number)));
   } catch (failure) {
-    if (failure.status !== 409 || number === MOST_COPIES) {
+    if (failure.problem !== 'file-exists' || number === MOST_COPIES) {
       throw failure;
     }
     await toFreeName(put, item, folder, number + 1);
@@ -354,7 +354,7 @@ async function changeEach(items, change, outcome, undo = null) {
     } catch (failure) {
       failed.push(item);
       if (!reason) {
-        reason = (!(failure instanceof ObjectLocked) && REASONS[failure.status]) || sentence(failure.message);
+        reason = REASONS[failure.problem] ?? sentence(failure.message);
         help = helpFor(failure);
       }
     }

@@ -31,7 +31,7 @@ export function askName({ title, label, name = '', notes = [] }, act) {
   const buttons = [button(t('Cancel'), dialog.close, 'quiet'), submit(label)];
   dialog.show(form([nameField, warning, ...notes], buttons, async (values) => {
     if (values.name !== name) {
-      result = await act(checked(values.name.trim())).catch(withMessages({ 409: TAKEN, 412: TAKEN }));
+      result = await act(checked(values.name.trim())).catch(withMessages({ 'file-exists': TAKEN, 412: TAKEN }));
     }
     dialog.close();
   }));

@@ -20,15 +20,16 @@ import { createTray, isUnfinished, total } from './tray.js';
 const MAX_CONCURRENT = 5; // a browser opens six connections to a server; one is for the page
 const REDRAW_MS = 250;
 const QUEUED = { state: 'queued', upload: null, sent: 0, waiting: null, note: null, failure: null };
+/** Plainer words for the most common refusals. For all others, the server says more. */
 const MESSAGES = {
-  401: t('You are signed out. Sign in, then upload it again.'),
-  403: t('You may not add files to this folder.'),
-  507: t('There is not enough room. Delete files, or ask for more room.'),
+  unauthenticated: t('You are signed out. Sign in, then upload it again.'),
+  forbidden: t('You may not add files to this folder.'),
+  'quota-exceeded': t('There is not enough room. Delete files, or ask for more room.'),
 };
 
 const failed = (failure) => ({
   state: 'failed',
-  note: MESSAGES[failure.status] ?? sentence(failure.message),
+  note: MESSAGES[failure.problem] ?? sentence(failure.message),
   failure,
 });
 

@@ -7,10 +7,8 @@ import { explain } from './problems.js';
 // A placeholder token: any token suppresses the Basic challenge, and with it the browser's password dialog.
 const SIGNED_OUT = 'none';
 const GATEWAY_ERRORS = [502, 504];
-const NO_DIRECTORY = 'urn:apidrive:problem:directory-unavailable';
-const OBJECT_LOCKED = 'urn:apidrive:problem:object-locked';
-const SECOND_FACTOR = 'urn:apidrive:problem:second-factor';
-const SIGN_IN_AGAIN = 'urn:apidrive:problem:sign-in-again';
+const TYPE_PREFIX = 'urn:apidrive:problem:';
+const NO_DIRECTORY = 'directory-unavailable';
 let csrf = SIGNED_OUT;
 let prepare = null;
 
@@ -21,12 +19,12 @@ export class HttpError extends Error {
   /**
    * @param {number} status
    * @param {string} message
-   * @param {string} [type] of the server's problem, such as `urn:apidrive:problem:file-locked`
+   * @param {string} [problem] the server's `Reason`, or else the name in its `type`, such as `file-locked`
    */
-  constructor(status, message, type) {
+  constructor(status, message, problem) {
     super(message);
     this.status = status;
-    this.type = type;
+    this.problem = problem;
   }
 }
 
@@ -138,11 +136,12 @@ export function httpError(status, body) {
     const isGateway = GATEWAY_ERRORS.includes(status);
     return new HttpError(status, isGateway ? unreachable().message : t('The server answered {status}.', { status }));
   }
-  if (problem.type === NO_DIRECTORY) {
+  const type = problem.type.replace(TYPE_PREFIX, '');
+  if (type === NO_DIRECTORY) {
     return new DriveUnavailable(problem.detail);
   }
-  const kinds = { [OBJECT_LOCKED]: ObjectLocked, [SIGN_IN_AGAIN]: SignInNeeded, [SECOND_FACTOR]: CodeNeeded };
-  return new (kinds[problem.type] ?? HttpError)(status, explain(problem), problem.type);
+  const kinds = { 'object-locked': ObjectLocked, 'sign-in-again': SignInNeeded, 'second-factor': CodeNeeded };
+  return new (kinds[type] ?? HttpError)(status, explain({ ...problem, type }), problem.Reason ?? type);
 }
 
 /** Returns null for the answer of a proxy. */
@@ -156,11 +155,12 @@ function parseProblem(body) {
 }
 
 /**
- * A handler for `catch` that replaces the message of a HttpError if `messages` has one for its status.
- * @param {Record<number, string | false>} messages
+ * A handler for `catch` that replaces the message of a HttpError if `messages` has one for its `problem`, or
+ * else for its status.
+ * @param {Record<string | number, string | false>} messages
  * @returns {(failure: HttpError) => never}
  */
 export const withMessages = (messages) => (failure) => {
-  const message = messages[failure.status];
-  throw message ? new HttpError(failure.status, message, failure.type) : failure;
+  const message = messages[failure.problem] ?? messages[failure.status];
+  throw message ? new HttpError(failure.status, message, failure.problem) : failure;
 };

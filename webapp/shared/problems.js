@@ -3,7 +3,6 @@
 import { exactTime } from './format.js';
 import { language, t } from './language.js';
 
-const TYPE_PREFIX = 'urn:apidrive:problem:';
 /** The end of a retention. A trigger of the database reports it, and can pass on nothing but a message. */
 const RETAINED_UNTIL = /until (\d+ \w+ \d+, [\d:]+ UTC) in \w+ mode$/;
 
@@ -149,7 +148,8 @@ const BY_REASON = {
 };
 
 /**
- * The message for a problem document (RFC 9457). In English, that is the server’s own, which is the most exact.
+ * The message for a problem document (RFC 9457), whose `type` has no prefix. In English, that is the server’s own,
+ * which is the most exact.
  * @param {{type: string, detail: string, Reason?: string, Limit?: number, Name?: string,
  *   Person?: string, Time?: string}} problem
  * @returns {string}
@@ -162,6 +162,6 @@ export function explain({ type, detail, Reason, Limit, Name, Person, Time }) {
   if (end) {
     return retained({ time: exactTime(end) });
   }
-  const message = BY_REASON[Reason] ?? BY_TYPE[type.replace(TYPE_PREFIX, '')] ?? general;
+  const message = BY_REASON[Reason] ?? BY_TYPE[type] ?? general;
   return message({ detail, limit: Limit, name: Name, person: Person, time: Time && exactTime(Time) });
 }

@@ -436,6 +436,19 @@ class DriveUploadsIT extends PageFixture {
         assertThat(mara.read(FILES + "Full/Scans/page.txt")).isEqualTo("a page");
     }
 
+    @Test
+    void an_upload_beyond_the_limit_of_files_says_what_helps() throws IOException {
+        open(node.uri("/"), "Crowded");
+        administrator.ok("PUT", "/api/admin/policy", "MaxFiles", 1);
+        try {
+            browser.choose("#upload-files", Files.writeString(folder.resolve("more.txt"), "one more"));
+
+            assertThat(awaitTray("1 file not uploaded")).contains("empty the trash");
+        } finally {
+            administrator.ok("PUT", "/api/admin/policy", "MaxFiles", 100_000_000);
+        }
+    }
+
     private static void sharedFolder(String name) {
         mara.status("PUT", FILES + name + "/");
         share(mara, "mara/" + name + "/", "With", "jonas", "Rights", List.of("read", "add", "change"));

@@ -43,7 +43,7 @@ class SearchPageIT extends PageFixture {
         String send = """
                 const [method, route, done] = arguments;
                 import('/shared/http.js').then(({ send, drive }) => send(method, drive(route)))
-                  .catch((failure) => done(`${failure.type} ${failure.message}`));""";
+                  .catch((failure) => done(`${failure.problem} ${failure.message}`));""";
         files.write("Loop/inner/a.txt", "a");
         files.write("Records/first.txt", "a");
         node.directory().execute("""
@@ -55,11 +55,11 @@ class SearchPageIT extends PageFixture {
             browser.driver.navigate().refresh();
 
             assertThat(browser.driver.executeAsyncScript(send, "POST", "files/mara/Loop/?move=Loop/inner/Loop/"))
-                    .asString().contains("problem:malformed", "in sich selbst");
+                    .asString().contains("into-itself", "in sich selbst");
             assertThat(browser.driver.executeAsyncScript(send, "GET", "files/mara/absent?info"))
-                    .asString().contains("problem:file-not-found", "Papierkorb");
+                    .asString().contains("file-not-found", "Papierkorb");
             assertThat(browser.driver.executeAsyncScript(send, "POST", "files/mara/Records/kept.txt?trash"))
-                    .asString().contains("problem:object-locked").containsPattern("bis .*\\d{4}, \\d\\d:\\d\\d");
+                    .asString().contains("object-locked").containsPattern("bis .*\\d{4}, \\d\\d:\\d\\d");
         } finally {
             browser.language("en-GB");
             browser.driver.navigate().refresh();
