@@ -3,9 +3,6 @@
 import { exactTime } from './format.js';
 import { language, t } from './language.js';
 
-/** The end of a retention. A trigger of the database reports it, and can pass on nothing but a message. */
-const RETAINED_UNTIL = /until (\d+ \w+ \d+, [\d:]+ UTC) in \w+ mode$/;
-
 const lost = () => t('The content of this file is missing or damaged. Upload it again, or tell an administrator.');
 const uploadEnded = () => t('The upload was cancelled or has expired. Start it again.');
 const noSuchFile = () =>
@@ -14,8 +11,6 @@ const garbled = () => t('The file did not arrive as it was sent. Upload it again
 const changed = () => t('This has changed in the meantime. Reload the page, and try again.');
 const unavailable = () => t('A part of the drive is unavailable at the moment. Try again later.');
 const unreachable = () => t('A server or store that has this file does not answer. Try again later.');
-const retained = (values) =>
-  t('A version is protected against changes and deletion until {time}. Try again after that.', values);
 const general = () => t('Something has gone wrong. Try again, and tell an administrator if the error lasts.');
 
 /** By the name in `type`. The other problems are those of programs and of servers. */
@@ -122,6 +117,8 @@ const BY_REASON = {
     t('You have locked “{name}”, or have it open in a program. Close it there, or unlock it.', values),
   'locked-by-other': (values) =>
     t('{person} has locked “{name}” ({time}). Ask them, or a manager, to unlock it.', values),
+  retained: (values) =>
+    t('A version is protected against changes and deletion until {time}. Try again after that.', values),
   'link-needs-password': () => t('The administrator demands a password for each link. Set one.'),
   'link-ends-too-late': (values) =>
     t('A link may last at most {limit, plural, one {# day} other {# days}}. Choose an earlier end.', values),
@@ -157,10 +154,6 @@ const BY_REASON = {
 export function explain({ type, detail, Reason, Limit, Name, Person, Time }) {
   if (language === 'en') {
     return detail;
-  }
-  const end = RETAINED_UNTIL.exec(detail)?.[1];
-  if (end) {
-    return retained({ time: exactTime(end) });
   }
   const message = BY_REASON[Reason] ?? BY_TYPE[type] ?? general;
   return message({ detail, limit: Limit, name: Name, person: Person, time: Time && exactTime(Time) });

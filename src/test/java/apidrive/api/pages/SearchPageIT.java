@@ -59,7 +59,7 @@ class SearchPageIT extends PageFixture {
             assertThat(browser.driver.executeAsyncScript(send, "GET", "files/mara/absent?info"))
                     .asString().contains("file-not-found", "Papierkorb");
             assertThat(browser.driver.executeAsyncScript(send, "POST", "files/mara/Records/kept.txt?trash"))
-                    .asString().contains("object-locked").containsPattern("bis .*\\d{4}, \\d\\d:\\d\\d");
+                    .asString().contains("retained").containsPattern("bis .*\\d{4}, \\d\\d:\\d\\d");
         } finally {
             browser.language("en-GB");
             browser.driver.navigate().refresh();
