@@ -42,10 +42,14 @@ export function showFrame(currentView, uploads) {
         && button(t('Restore all'), () => restore(grouped(currentView().items)), 'primary'),
       view.offersEmptying && button(t('Empty trash'), () => emptyTrash(currentView().space), 'danger')));
   fill('tabs', view.past && pastNotice(currentView));
-  fill('placeholder', view.items.length === 0 && placeholder(currentView, uploads));
+  fill('placeholder', lacksFiles(view) && placeholder(currentView, uploads));
   byId('total').textContent = view.isTrash ? trashTotal(view) : total(view.items);
   allowSearch(!isEncrypted({ Space: (view.folder ?? view.past)?.Space ?? view.lockedSpace ?? view.space }));
 }
+
+/** Groups and shares are not a person's own files, so they do not hide the first steps in "My files". */
+const lacksFiles = ({ folder, items }) =>
+  items.every((item) => item.mount && folder?.Space === account.name && folder.Path === '' && !isEncrypted(folder));
 
 /** In an encrypted space, a search would find nothing, and would send the server a name that it should not know. */
 function allowSearch(isAllowed) {
@@ -113,7 +117,7 @@ const terse = (label, picture, click) =>
     el('span', {}, label));
 
 function folderButtons(currentView, uploads) {
-  const { folder, items } = currentView();
+  const { folder } = currentView();
   const forFolder = (label, picture, act) => terse(label, picture, () => act(currentView().folder));
   const chooseUpload = ({ currentTarget }) => openMenu(currentTarget, t('Upload'), [[
     { label: t('Files'), icon: 'file', run: () => uploads.chooseFiles() },
@@ -134,7 +138,7 @@ function folderButtons(currentView, uploads) {
     may('add', folder)
     && el('button', {
       type: 'button',
-      class: items.length > 0 ? 'button primary' : 'button',
+      class: lacksFiles(currentView()) ? 'button' : 'button primary',
       'aria-haspopup': 'menu',
       click: chooseUpload,
     }, icon('upload'), t('Upload')),

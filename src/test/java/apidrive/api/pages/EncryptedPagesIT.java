@@ -227,8 +227,13 @@ class EncryptedPagesIT extends PageFixture {
     }
 
     @Test
-    void says_that_encryption_needs_https() {
+    void offers_encryption_to_a_member_of_a_group_and_says_that_it_needs_https() {
         signInAsNew("otto", URI.create(node.uri("/account/").toString().replaceFirst("//[^:]+", "//drive-test")));
+        administrator.ok("POST", "/api/admin/accounts", "Name", "choir", "IsGroup", true);
+        administrator.status("PUT", "/api/admin/accounts/choir/members/otto");
+        browser.driver.navigate().refresh();
+        browser.awaitText("1 folder");
+        browser.assertFitsAndIsAccessible("drive-only-a-group");
         browser.click("Encrypt my files");
 
         browser.awaitText("only on a page that comes over https");
