@@ -1,10 +1,10 @@
 // The e-mail address of an account, and the link that is sent to it when the password is forgotten.
 
 import { el } from '../shared/dom.js';
-import { button, emailField, field, form, openDialog, submit } from '../shared/forms.js';
+import { button, cancelButton, currentPasswordField, emailField, form, openDialog, submit } from '../shared/forms.js';
 import { drive, send, withMessages } from '../shared/http.js';
 import { t } from '../shared/language.js';
-import { pageCard } from '../shared/parts.js';
+import { pageCard, section, sectionHead } from '../shared/parts.js';
 import { LOCKED_OUT } from '../shared/session.js';
 
 export function forgottenPasswordForm() {
@@ -30,10 +30,10 @@ export function forgottenPasswordForm() {
 export async function emailSection(session, reload) {
   const { Email, HasPassword } = await send('GET', drive('account'));
   return HasPassword
-    && el('section', { class: 'part' },
-      el('div', { class: 'head' },
-        el('div', {}, el('h2', {}, t('E-mail address')), el('p', {}, useOf(Email, session.SendsMail))),
-        button(Email ? t('Change address') : t('Add address'), () => changeEmail(Email, reload))));
+    && section(
+      sectionHead(t('E-mail address'), useOf(Email, session.SendsMail),
+        button(Email ? t('Change address') : t('Add address'), () => changeEmail(Email, reload))),
+    );
 }
 
 function useOf(email, sendsMail) {
@@ -53,13 +53,8 @@ function changeEmail(old, reload) {
     form([
       emailField(t('Address'), { value: old, autocomplete: 'email' },
         old && t('Leave it empty to remove the address.')),
-      field(t('Your password'), {
-        name: 'password',
-        type: 'password',
-        required: true,
-        autocomplete: 'current-password',
-      }),
-    ], [button(t('Cancel'), dialog.close), submit(t('Save'))], async ({ email, password }) => {
+      currentPasswordField(t('Your password')),
+    ], [cancelButton(dialog), submit(t('Save'))], async ({ email, password }) => {
       await send('PUT', drive('account/email'), { Email: email || null, Password: password })
         .catch(withMessages({ 403: t('That is not your password. Try again.'), 429: LOCKED_OUT }));
       dialog.close();

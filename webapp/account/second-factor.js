@@ -1,13 +1,13 @@
 // Sets up a second factor: in a dialog of the view Security, or as the only page of a person who must have one.
 
 import { driveName } from '../shared/brand.js';
-import { copyWithFeedback } from '../shared/copy.js';
 import { el } from '../shared/dom.js';
-import { button, codeField, field, form, openDialog, option, submit } from '../shared/forms.js';
+import { button, cancelButton, codeField, copyButton, currentPasswordField, form, openDialog, option,
+  submit } from '../shared/forms.js';
 import { date } from '../shared/format.js';
 import { drive, send, withMessages } from '../shared/http.js';
 import { t } from '../shared/language.js';
-import { pageCard } from '../shared/parts.js';
+import { pageCard, section, sectionHead } from '../shared/parts.js';
 import { qrFigure } from '../shared/qr.js';
 
 const FACTOR = drive('account/second-factor');
@@ -38,12 +38,11 @@ export async function factorSection(reload) {
     ]
     : t('A code from your phone protects your account if your password is stolen.');
   return (IsAvailable || CreatedAt)
-    && el('section', { class: 'part' },
-      el('div', { class: 'head' }, el('div', {}, el('h2', {}, t('Second factor')), el('p', {}, text)),
-        CreatedAt
-          ? el('div', { class: 'factor-actions' }, button(t('New recovery codes'), () => renewCodes(reload)),
-            button(t('Remove'), () => remove(reload), '', t('Second factor')))
-          : button(t('Set up'), () => setUpInDialog(reload), '', t('Second factor'))));
+    && section(sectionHead(t('Second factor'), text,
+      CreatedAt
+        ? el('div', { class: 'factor-actions' }, button(t('New recovery codes'), () => renewCodes(reload)),
+          button(t('Remove'), () => remove(reload), '', t('Second factor')))
+        : button(t('Set up'), () => setUpInDialog(reload), '', t('Second factor'))));
 }
 
 function setUpInDialog(reload) {
@@ -57,14 +56,7 @@ async function setUp(show, done) {
   const begin = async (body) => askForFirstCode(await send('POST', FACTOR, body), show, done);
   await begin({}).catch(() =>
     show(
-      form([
-        field(t('Your password'), {
-          name: 'password',
-          type: 'password',
-          required: true,
-          autocomplete: 'current-password',
-        }),
-      ], [submit(t('Next'))],
+      form([currentPasswordField(t('Your password'))], [submit(t('Next'))],
         ({ password }) =>
           begin({ Password: password }).catch(withMessages({ 403: t('That is not your password. Try again.') }))),
     )
@@ -78,7 +70,7 @@ function askForFirstCode(key, show, done) {
     el('div', { class: 'line' },
       el('div', { class: 'labelled' }, t('Or type this key into the app'),
         el('span', { class: 'factor-key', translate: 'no' }, key.Secret.replace(/.{4}(?!$)/g, '$& '))),
-      button(t('Copy'), ({ currentTarget }) => copyWithFeedback(currentTarget, key.Secret), '', t('Key'))),
+      copyButton(t('Copy'), key.Secret, '', t('Key'))),
     form([codeField(t('Six digits. Your other browsers are signed out; app passwords and access keys keep working.'))],
       [submit(t('Turn on'))], async ({ code }) => showCodes(await send('PUT', FACTOR, { Code: code }), show, done)),
   );
@@ -97,7 +89,7 @@ function showCodes({ RecoveryCodes }, show, done) {
     el('ul', { class: 'recovery-codes', 'aria-label': t('Recovery codes') },
       RecoveryCodes.map((code) => el('li', {}, code))),
     form([option(t('I have saved these codes'), { type: 'checkbox', name: 'saved', required: true })], [
-      button(t('Copy'), ({ currentTarget }) => copyWithFeedback(currentTarget, text), '', t('Recovery codes')),
+      copyButton(t('Copy'), text, '', t('Recovery codes')),
       button(t('Download'), download),
       submit(t('Done')),
     ], done));
@@ -108,7 +100,7 @@ function renewCodes(reload) {
   dialog.closed.then(reload);
   dialog.show(
     form([el('p', {}, t('Your earlier recovery codes stop working.')), codeField()], [
-      button(t('Cancel'), dialog.close),
+      cancelButton(dialog),
       submit(t('Get new codes')),
     ],
       async ({ code }) =>
@@ -122,7 +114,7 @@ function remove(reload) {
     form([
       el('p', {}, t('Your password alone then signs you in. For a new phone, remove the factor and set it up again.')),
       codeField(),
-    ], [button(t('Cancel'), dialog.close), submit(t('Remove'), 'danger')], async ({ code }) => {
+    ], [cancelButton(dialog), submit(t('Remove'), 'danger')], async ({ code }) => {
       await send('POST', `${FACTOR}/removal`, { Code: code });
       dialog.close();
       await reload();

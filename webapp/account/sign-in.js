@@ -2,7 +2,7 @@
 
 import { driveName } from '../shared/brand.js';
 import { el } from '../shared/dom.js';
-import { VERBATIM, codeField, emailField, field, form, nameField, newPasswordField, option,
+import { VERBATIM, codeField, currentPasswordField, emailField, field, form, nameField, newPasswordField, option,
   submit } from '../shared/forms.js';
 import { CodeNeeded, drive, withMessages, send } from '../shared/http.js';
 import { rich, t } from '../shared/language.js';
@@ -47,7 +47,7 @@ function passwordForm(done, kind) {
   };
   return form([
     field(t('Name or e-mail address'), { name: 'name', required: true, ...VERBATIM, autocomplete: 'username' }),
-    field(t('Password'), { name: 'password', type: 'password', required: true, autocomplete: 'current-password' }),
+    currentPasswordField(t('Password')),
     stay,
   ], [submit(t('Sign in'), kind)], (values) =>
     signIn(values.name, values.password, values.code, 'stay' in values)

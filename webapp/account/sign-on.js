@@ -3,7 +3,7 @@
 import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
 import { t } from '../shared/language.js';
-import { pageCard } from '../shared/parts.js';
+import { pageCard, section, sectionHead } from '../shared/parts.js';
 import { signOnForm } from '../shared/sign-on.js';
 
 /** Stays in the tab of a confirmation if the browser does not let it close itself. */
@@ -20,6 +20,5 @@ export function providerSection({ Oidc, Ldap, OwnProvider }) {
   const text = name
     ? t('You sign in with {name}. Change your password there.', { name })
     : t('You sign in through your company. Change your password there.');
-  return el('section', { class: 'part' },
-    el('div', { class: 'head' }, el('div', {}, el('h2', {}, t('Password')), el('p', {}, text))));
+  return section(sectionHead(t('Password'), text));
 }

@@ -1,6 +1,6 @@
 // Asks for a typed confirmation before a destructive action.
 
-import { VERBATIM, button, field, form, openDialog, submit } from '../shared/forms.js';
+import { VERBATIM, cancelButton, field, form, openDialog, submit } from '../shared/forms.js';
 import { el } from './dom.js';
 
 /**
@@ -17,7 +17,7 @@ export async function confirmByTyping({ title, text, word, button: label }) {
   let isConfirmed = false;
   dialog.show(
     form([el('p', {}, text), field(`Type ${word} to confirm`, { id: 'confirm-input', ...VERBATIM, input })], [
-      button('Cancel', dialog.close),
+      cancelButton(dialog),
       yes,
     ], () => {
       isConfirmed = true;

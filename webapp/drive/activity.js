@@ -3,8 +3,8 @@
 import { displayName, recipientIn } from '../shared/display-names.js';
 import { isFolder, nameOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
-import { exactTime, sentence } from '../shared/format.js';
-import { button, openDialog } from '../shared/forms.js';
+import { exactTime } from '../shared/format.js';
+import { button, errorLine, openDialog } from '../shared/forms.js';
 import { faceTile, iconTile } from '../shared/icons.js';
 import { t } from '../shared/language.js';
 import { actorName } from '../shared/rewind/actor.js';
@@ -79,8 +79,7 @@ export function openActivity(item) {
             list.hidden ? t('There is no activity to show.') : t('There is nothing older to show.')),
       );
     } catch (failure) {
-      end.replaceChildren(el('p', { class: 'error' }, sentence(failure.message)),
-        button(t('Try again'), () => loadOlder(after)));
+      end.replaceChildren(errorLine(failure), button(t('Try again'), () => loadOlder(after)));
     }
   }
 

@@ -3,7 +3,7 @@
 import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { list, sentence } from '../shared/format.js';
-import { button, confirmAction, form, openDialog, submit } from '../shared/forms.js';
+import { button, cancelButton, confirmAction, form, openDialog, submit } from '../shared/forms.js';
 import { helpFor } from '../shared/help.js';
 import { t } from '../shared/language.js';
 import { numbered } from '../shared/names.js';
@@ -139,7 +139,7 @@ export function moveDropped(items, folder) {
   }
   const dialog = openDialog(t('Move {items} to {folder}?', { items: describe(items), folder: quoted(folder) }));
   dialog.show(
-    form([publicWarning(folder), ...warnings], [button(t('Cancel'), dialog.close), submit(t('Move'))], () => {
+    form([publicWarning(folder), ...warnings], [cancelButton(dialog), submit(t('Move'))], () => {
       dialog.close();
       moveInto(items, folder);
     }),

@@ -3,11 +3,10 @@
 import { displayName } from '../shared/display-names.js';
 import { typeName } from '../shared/preview/kinds.js';
 import { badgeOf, isActive, isFolder, noteOf, subjectOf, termsOf } from '../shared/shares.js';
-import { copyWithFeedback } from '../shared/copy.js';
 import { el } from '../shared/dom.js';
 import { lockText } from '../shared/file-lock.js';
 import { bytes, dayAndTime, exactTime, sentence } from '../shared/format.js';
-import { button, iconButton } from '../shared/forms.js';
+import { button, copyButton, iconButton } from '../shared/forms.js';
 import { faceTile, icon, iconTile } from '../shared/icons.js';
 import { t } from '../shared/language.js';
 import { PUBLIC, account, contains, isOwn, isSame, locationOf, may, mayPurge, mayShare, quoted } from './account.js';
@@ -34,8 +33,7 @@ const sizeOf = (
   : t('{size} ({count, plural, one {# byte} other {# bytes}})', { size: bytes(item.Size), count: item.Size }));
 const line = (tile, text, note, ...buttons) =>
   el('li', {}, tile, el('span', {}, text, el('small', {}, note)), buttons);
-const copyButton = (label, subject, text) =>
-  button(label, ({ currentTarget }) => copyWithFeedback(currentTarget, text), '', subject);
+
 /** A list of the first `count` lines; the others appear on request. */
 const foldedList = (lines, count) => [
   el('ul', {}, lines.slice(0, count)),
@@ -110,7 +108,7 @@ function access(item) {
     ], [
       termsOf(one) + (isSame(one, item) ? '' : ` · ${t('set on the folder {name}', { name: quoted(one) })}`),
       noteOf(one),
-    ], one.Url && isActive(one) && isSame(one, item) && copyButton(t('Copy link'), item.Name, one.Url));
+    ], one.Url && isActive(one) && isSame(one, item) && copyButton(t('Copy link'), one.Url, '', item.Name));
   return [
     el('div', { class: 'heading' }, el('h3', {}, t('Who has access')),
       mayShare(item) && button(t('Share'), () => share(item))),
@@ -191,7 +189,7 @@ function checksums(digests) {
       el('ul', {}, Object.entries(DIGESTS).filter(([key]) => digests[key])
         .map(([key, name]) =>
           line(null, name, el('code', { title: digests[key] }, digests[key]),
-            copyButton(t('Copy'), name, digests[key]))
+            copyButton(t('Copy'), digests[key], '', name))
         ))),
   ];
 }

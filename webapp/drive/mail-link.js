@@ -2,7 +2,7 @@
 
 import { el } from '../shared/dom.js';
 import { list, sentence } from '../shared/format.js';
-import { button, doneButton, emailField, form, inputOf, openDialog, submit } from '../shared/forms.js';
+import { cancelButton, doneButton, emailField, form, inputOf, openDialog, submit } from '../shared/forms.js';
 import { drive, send } from '../shared/http.js';
 import { t } from '../shared/language.js';
 import { nameOf } from '../shared/shares.js';
@@ -17,7 +17,7 @@ export function openMailDialog(link) {
     el('p', { class: 'soft' },
       link.Note ? t('The e-mail has your name, your note and the link.') : t('The e-mail has your name and the link.'),
       ' ', link.HasPassword && t('Send the password in another way.')),
-  ], [button(t('Cancel'), dialog.close), submit(t('Send'))], async ({ email }) => {
+  ], [cancelButton(dialog), submit(t('Send'))], async ({ email }) => {
     const waiting = [...new Set(email.split(',').map((address) => address.trim()))];
     while (waiting.length > 0) {
       const { Failure } = await send('POST', drive(`shares/${link.Id}/mail`), { To: waiting[0] });

@@ -2,7 +2,7 @@
 
 import { urlOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
-import { VERBATIM, button, field, form, openDialog, submit } from '../shared/forms.js';
+import { VERBATIM, cancelButton, field, form, openDialog, submit } from '../shared/forms.js';
 import { exchange, withMessages } from '../shared/http.js';
 import { t } from '../shared/language.js';
 import { windowsWarning } from '../shared/names.js';
@@ -28,7 +28,7 @@ export function askName({ title, label, name = '', notes = [] }, act) {
     },
   });
   let result = null;
-  const buttons = [button(t('Cancel'), dialog.close, 'quiet'), submit(label)];
+  const buttons = [cancelButton(dialog), submit(label)];
   dialog.show(form([nameField, warning, ...notes], buttons, async (values) => {
     if (values.name !== name) {
       result = await act(checked(values.name.trim())).catch(withMessages({ 'file-exists': TAKEN, 412: TAKEN }));

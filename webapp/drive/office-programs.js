@@ -4,7 +4,7 @@
 import { el } from '../shared/dom.js';
 import { isInTheWay, lockText } from '../shared/file-lock.js';
 import { dayAndTime, sentence } from '../shared/format.js';
-import { button, copyField, doneButton, form, openDialog, submit } from '../shared/forms.js';
+import { button, cancelButton, copyField, doneButton, form, openDialog, submit } from '../shared/forms.js';
 import { t } from '../shared/language.js';
 import { toast } from '../shared/toast.js';
 import { may } from './account.js';
@@ -52,7 +52,7 @@ async function open(file, program) {
   const dialog = openDialog(t('“{name}” is locked', { name: file.Name }));
   dialog.show(
     form([el('p', {}, sentence(lockText(Lock)), ' ', t('You can read it, but not save changes to it.'))], [
-      button(t('Cancel'), dialog.close),
+      cancelButton(dialog),
       submit(t('Open to read')),
     ], async () => {
       await start(file, program, false);

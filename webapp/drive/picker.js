@@ -2,8 +2,7 @@
 
 import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
-import { sentence } from '../shared/format.js';
-import { button, iconButton, openDialog } from '../shared/forms.js';
+import { button, cancelButton, errorLine, iconButton, openDialog } from '../shared/forms.js';
 import { folderTile, icon } from '../shared/icons.js';
 import { t } from '../shared/language.js';
 import { account, contains, foldersAbove, takesFiles, titleOf, topFolders } from './account.js';
@@ -38,7 +37,7 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
   const buttons = (folder) =>
     el('div', { class: 'buttons picker-buttons' },
       folder && button(t('New folder'), async () => showFolder(await askNewFolder(folder) ?? folder)),
-      button(t('Cancel'), dialog.close, 'quiet'),
+      cancelButton(dialog),
       el('button', {
         type: 'button',
         class: 'button primary',
@@ -63,7 +62,7 @@ export function pickFolder({ title, label, items, isAllowed = () => true, warnin
     const above = foldersAbove(folder);
     const up = () => (above.length > 0 ? showFolder(above.at(-1)) : showTop());
     const content = await listFolder(folder).then((listing) => choices(listing.items.filter(isFolder).sort(byName)),
-      (failure) => el('p', { class: 'error' }, sentence(failure.message)));
+      errorLine);
     if (wanted === folder) {
       dialog.show(
         el('p', { class: 'place' }, iconButton('left', t('Back'), t('the folder above'), up),

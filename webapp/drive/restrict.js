@@ -3,7 +3,7 @@
 import { displayName } from '../shared/display-names.js';
 import { el } from '../shared/dom.js';
 import { compareNames, sentence } from '../shared/format.js';
-import { button, form, iconButton, openDialog, submit } from '../shared/forms.js';
+import { cancelButton, form, iconButton, openDialog, submit } from '../shared/forms.js';
 import { drive, send } from '../shared/http.js';
 import { t } from '../shared/language.js';
 import { peoplePicker } from '../shared/people-picker.js';
@@ -79,7 +79,7 @@ function askWhoKeeps(folder, members, memberRow) {
         + 'and those of a folder above no longer include it.')),
       spaceOf(folder).Quota !== null
       && el('p', {}, t('It gets a quota of its own, with half of the group’s free room.')),
-    ], [button(t('Cancel'), dialog.close, 'quiet'), submit(t('Restrict'))], async () => {
+    ], [cancelButton(dialog), submit(t('Restrict'))], async () => {
       if (picker.value()) {
         add(await picker.chosen()); // Enter after a typed name adds that member, and restricts nothing yet
         return;
@@ -98,7 +98,7 @@ export function unrestrict(item) {
       el('p', {}, t('All members of {group} get its files, versions, trash and activity. '
         + 'Links and shares of a folder above include it again.', { group: titleOf({ ...item, Path: '' }) })),
       el('p', {}, t('People who are not in that group lose it, and their links end.')),
-    ], [button(t('Cancel'), dialog.close, 'quiet'), submit(t('Open to the group'))], async () => {
+    ], [cancelButton(dialog), submit(t('Open to the group'))], async () => {
       await send('POST', fileUrl(topOf(item), { unrestrict: true }));
       dialog.close();
       announceChange(item);

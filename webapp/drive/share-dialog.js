@@ -2,7 +2,7 @@
 
 import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
-import { button, form, iconButton, linkField, openDialog, submit } from '../shared/forms.js';
+import { button, cancelButton, form, iconButton, linkField, openDialog, submit } from '../shared/forms.js';
 import { takeOverButton } from '../shared/hand-over.js';
 import { drive, send } from '../shared/http.js';
 import { t } from '../shared/language.js';
@@ -98,7 +98,7 @@ function openEditDialog(share, rules, onSaved) {
       ? linkFields(rules, share)
       : [el('div', { class: 'columns' }, endFields(NO_RULES, share)), noteFields(t('Note'), share)],
     isLink && el('p', { class: 'soft' }, t('The link keeps its address.')),
-  ], [button(t('Cancel'), dialog.close), submit(t('Save'))], async (values) => {
+  ], [cancelButton(dialog), submit(t('Save'))], async (values) => {
     await send('PATCH', drive(`shares/${share.Id}`), {
       Rights: chosenRights(values),
       EndsAt: chosenEnd(values),

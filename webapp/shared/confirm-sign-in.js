@@ -2,7 +2,7 @@
 
 import { el } from './dom.js';
 import { sentence } from './format.js';
-import { button, codeField, field, form, openDialog, submit } from './forms.js';
+import { button, cancelButton, codeField, currentPasswordField, form, openDialog, submit } from './forms.js';
 import { CodeNeeded, drive, send, withMessages } from './http.js';
 import { t } from './language.js';
 import { LOCKED_OUT, loadSession } from './session.js';
@@ -43,19 +43,14 @@ export async function confirmSignIn() {
 
 /** The field for the code appears when the server asks for it. */
 function passwordForm(account, dialog, done) {
-  const password = field(t('Password of {account}', { account }), {
-    name: 'password',
-    type: 'password',
-    required: true,
-    autocomplete: 'current-password',
-  });
+  const password = currentPasswordField(t('Password of {account}', { account }));
   const askForCode = () => {
     const label = codeField();
     password.after(label);
     label.control.focus();
   };
   const forPasswordManagers = el('input', { hidden: true, readonly: true, autocomplete: 'username', value: account });
-  return form([forPasswordManagers, password], [button(t('Cancel'), dialog.close), submit(t('Confirm'))],
+  return form([forPasswordManagers, password], [cancelButton(dialog), submit(t('Confirm'))],
     (values) =>
       send('POST', drive('account/recent-sign-in'), { Password: values.password, Code: values.code })
         .catch(withMessages({ 401: t('That is not your password. Try again.'), 429: !values.code && LOCKED_OUT }))

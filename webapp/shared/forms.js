@@ -95,6 +95,13 @@ export function codeField(hint = t('No phone at hand? Type one of your recovery 
 }
 
 /**
+ * A field for the password that the account has now.
+ * @param {string} label
+ */
+export const currentPasswordField = (label, name = 'password') =>
+  field(label, { name, type: 'password', required: true, autocomplete: 'current-password' });
+
+/**
  * The field `password` for a new password of an account.
  * @param {string} label
  */
@@ -172,6 +179,25 @@ export function iconButton(name, label, subject, click) {
 /** @param {string} label */
 export const submit = (label, kind = 'primary') => el('button', { type: 'submit', class: `button ${kind}` }, label);
 
+/** @param {Dialog} dialog */
+export const cancelButton = (dialog) => button(t('Cancel'), dialog.close, 'quiet');
+
+/**
+ * A `button` that copies `text`.
+ * @param {string} label
+ * @param {string} text
+ * @param {string} [kind]
+ * @param {string} [subject]
+ */
+export const copyButton = (label, text, kind, subject) =>
+  button(label, ({ currentTarget }) => copyWithFeedback(currentTarget, text), kind, subject);
+
+/**
+ * Shows why something has failed, and tells screen readers.
+ * @param {{message: string}} failure
+ */
+export const errorLine = ({ message }) => el('p', { class: 'error', role: 'alert' }, sentence(message));
+
 /**
  * A read-only text field with a copy button.
  * @param {string} label
@@ -179,7 +205,7 @@ export const submit = (label, kind = 'primary') => el('button', { type: 'submit'
  */
 export function copyField(label, value, kind = '') {
   return el('div', { class: 'line' }, field(label, { readonly: true, value, focus: ({ target }) => target.select() }),
-    button(t('Copy'), ({ currentTarget }) => copyWithFeedback(currentTarget, value), kind, label));
+    copyButton(t('Copy'), value, kind, label));
 }
 
 /** @param {string} url */
@@ -281,7 +307,7 @@ export const doneButton = (dialog, kind) => el('div', { class: 'buttons' }, butt
  */
 export function confirmAction(title, text, label, act) {
   const dialog = openDialog(title);
-  dialog.show(form([el('p', {}, text)], [button(t('Cancel'), dialog.close), submit(label, 'danger')], async () => {
+  dialog.show(form([el('p', {}, text)], [cancelButton(dialog), submit(label, 'danger')], async () => {
     await act();
     dialog.close();
   }));

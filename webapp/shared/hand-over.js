@@ -2,7 +2,7 @@
 
 import { displayName, placeOf } from './display-names.js';
 import { el } from './dom.js';
-import { button, form, openDialog, submit } from './forms.js';
+import { button, cancelButton, form, openDialog, submit } from './forms.js';
 import { drive, send } from './http.js';
 import { t } from './language.js';
 import { allEntries, batches } from './paging.js';
@@ -46,7 +46,7 @@ export async function confirmHandOver({ title, text, label, kind, links, to, isT
   );
   let isDone = false;
   dialog.show(
-    form([el('p', {}, text), list.element], [button(t('Cancel'), dialog.close), submit(label, kind)], async () => {
+    form([el('p', {}, text), list.element], [cancelButton(dialog), submit(label, kind)], async () => {
       for (const Ids of batches(list.ids(), MAX_IDS)) {
         await send('POST', drive('shares/hand-over'), { Ids, To: to });
       }

@@ -3,7 +3,7 @@
 
 import { el } from './dom.js';
 import { compareNames, sentence } from './format.js';
-import { doneButton, form, iconButton, openDialog, submit } from './forms.js';
+import { doneButton, errorLine, form, iconButton, openDialog, submit } from './forms.js';
 import { confirmHandOver, linksOf } from './hand-over.js';
 import { drive, send } from './http.js';
 import { t } from './language.js';
@@ -23,7 +23,7 @@ export async function openMembers(group) {
     const [session, members] = await Promise.all([send('GET', drive('session')), send('GET', membersUrl(group))]);
     dialog.show(...new MemberList(group, session, members, dialog.close).elements, doneButton(dialog));
   } catch (failure) {
-    dialog.show(el('p', { class: 'error', role: 'alert' }, sentence(failure.message)), doneButton(dialog));
+    dialog.show(errorLine(failure), doneButton(dialog));
   }
   return dialog.closed;
 }

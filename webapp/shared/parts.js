@@ -24,6 +24,21 @@ export function head(title, about, ...actions) {
 }
 
 /**
+ * The top of a section of a view.
+ * @param {string} title
+ * @param {Content} about
+ * @param {Child} [action]
+ */
+export const sectionHead = (title, about, action) =>
+  el('div', { class: 'head' }, el('div', {}, el('h2', {}, title), el('p', {}, about)), action);
+
+/**
+ * A section of a view, which begins with a `sectionHead`.
+ * @param {...Content} children
+ */
+export const section = (...children) => el('section', { class: 'part' }, ...children);
+
+/**
  * A row of a list with the class rows. The name is a link if there is an `href`.
  * @param {{tile: Node, name: Content, href?: string, about?: Content}} parts
  * @param {...Child} actions

@@ -1,7 +1,7 @@
 // The dialogs that choose the language and the theme of this browser.
 
 import { el } from './dom.js';
-import { button, doneButton, form, openDialog, option, submit } from './forms.js';
+import { cancelButton, doneButton, form, openDialog, option, submit } from './forms.js';
 import { chosenLanguage, languages, nameOfLanguage, t } from './language.js';
 import { useLanguage } from './session.js';
 
@@ -17,7 +17,7 @@ export function askForLanguage() {
     form([
       radios(t('Language'), choices, chosenLanguage() ?? ''),
       el('small', { class: 'soft' }, t('No native speaker has reviewed the German and French texts yet.')),
-    ], [button(t('Cancel'), dialog.close), submit(t('Save'))], ({ choice }) => useLanguage(choice || null)),
+    ], [cancelButton(dialog), submit(t('Save'))], ({ choice }) => useLanguage(choice || null)),
   );
 }
 

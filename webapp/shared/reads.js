@@ -3,8 +3,8 @@
 import { readerName } from './devices.js';
 import { placeOf } from './display-names.js';
 import { el } from './dom.js';
-import { dayAndTime, sentence } from './format.js';
-import { button, doneButton, iconButton, openDialog } from './forms.js';
+import { dayAndTime } from './format.js';
+import { button, doneButton, errorLine, iconButton, openDialog } from './forms.js';
 import { drive, send } from './http.js';
 import { fileTile, iconTile } from './icons.js';
 import { rich, t } from './language.js';
@@ -40,7 +40,7 @@ async function openList(title, about, fill) {
     const more = await fill(list);
     dialog.show(el('p', { class: 'soft' }, list.hasChildNodes() ? about : NOTHING), list, more, doneButton(dialog));
   } catch (failure) {
-    dialog.show(el('p', { class: 'error', role: 'alert' }, sentence(failure.message)), doneButton(dialog));
+    dialog.show(errorLine(failure), doneButton(dialog));
   }
   list.closest('dialog')?.querySelector('button').focus(); // at the top of a long list
 }

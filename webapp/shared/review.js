@@ -3,7 +3,7 @@
 import { learnNames } from './display-names.js';
 import { el } from './dom.js';
 import { sentence } from './format.js';
-import { confirmAction, field, form, select, submit } from './forms.js';
+import { confirmAction, errorLine, field, form, select, submit } from './forms.js';
 import { drive, send } from './http.js';
 import { t } from './language.js';
 import { allEntries, batches } from './paging.js';
@@ -53,11 +53,7 @@ export async function reviewPanel(subject, lockedAt) {
       : el('p', {}, t('There is nothing from this time.')));
   }
 
-  since.addEventListener('change',
-    () =>
-      load().catch(({ message }) =>
-        list.replaceChildren(el('p', { class: 'error', role: 'alert' }, sentence(message)))
-      ));
+  since.addEventListener('change', () => load().catch((failure) => list.replaceChildren(errorLine(failure))));
   maker.addEventListener('change', draw);
   await load();
   return el('div', { class: 'stack' }, el('div', { class: 'columns broad' }, since, maker), list, status);

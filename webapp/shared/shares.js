@@ -1,9 +1,8 @@
 // Formats the shares that the API lists as texts and rows.
 
-import { copyWithFeedback } from './copy.js';
 import { displayName } from './display-names.js';
 import { el } from './dom.js';
-import { confirmAction, button, iconButton } from './forms.js';
+import { confirmAction, copyButton, iconButton } from './forms.js';
 import { drive, encodePath, send } from './http.js';
 import { fileTile, folderTile } from './icons.js';
 import { exactTime, until } from './format.js';
@@ -138,7 +137,7 @@ export function actionsOf(share, onDeleted) {
   const remove = () => send('DELETE', drive(`shares/${share.Id}`)).then(onDeleted);
   return [
     share.Url && isActive(share)
-    && button(t('Copy link'), ({ currentTarget }) => copyWithFeedback(currentTarget, share.Url), '', name),
+    && copyButton(t('Copy link'), share.Url, '', name),
     iconButton('delete', label, name, () => confirmAction(question, text, label, remove)),
   ];
 }

@@ -4,7 +4,7 @@ import { copyWithFeedback } from '../shared/copy.js';
 import { reasonOf } from '../shared/transfer/failure.js';
 import { add, finished, forget, isSame } from './finished.js';
 import { el } from '../shared/dom.js';
-import { button, openDialog } from '../shared/forms.js';
+import { button, cancelButton, openDialog } from '../shared/forms.js';
 import { Cancelled } from '../shared/transfer/gate.js';
 import { windowsWarning } from '../shared/names.js';
 import { MAX_FILES_IN_LINK, exists, link, remove } from '../shared/object.js';
@@ -157,7 +157,7 @@ function confirmDelete(row, entry) {
   dialog.show(el('p', {}, t('Your upload is deleted. Its link stops working, unless others uploaded the same file. '
     + 'You cannot undo this.')),
     el('div', { class: 'buttons' }, answer(t('Keep file, remove from list'), () => drop(row), 'quiet first'),
-      button(t('Cancel'), dialog.close), answer(t('Delete'), () => erase(row, entry), 'danger')));
+      cancelButton(dialog), answer(t('Delete'), () => erase(row, entry), 'danger')));
 }
 
 async function erase(row, entry) {

@@ -2,11 +2,11 @@
 
 import { displayName, learnNames } from '../../shared/display-names.js';
 import { el } from '../../shared/dom.js';
-import { button, confirmAction, field, form, openDialog, submit, VERBATIM } from '../../shared/forms.js';
+import { button, cancelButton, confirmAction, field, form, openDialog, submit, VERBATIM } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { t } from '../../shared/language.js';
-import { row } from '../../shared/parts.js';
+import { row, section, sectionHead } from '../../shared/parts.js';
 import { peoplePicker } from '../../shared/people-picker.js';
 
 const BUCKETS = drive('account/accepted-buckets');
@@ -15,16 +15,16 @@ const BUCKETS = drive('account/accepted-buckets');
 export async function acceptedBuckets(reload) {
   const buckets = await send('GET', BUCKETS);
   await learnNames(buckets.map(({ Owner }) => Owner));
-  return el('section', { class: 'part' },
-    el('div', { class: 'head' },
-      el('div', {}, el('h2', {}, t('Buckets of others')),
-        el('p', {}, t('Accept the bucket of a colleague or a group before your S3 programs write to it.'))),
+  return section(
+    sectionHead(t('Buckets of others'),
+      t('Accept the bucket of a colleague or a group before your S3 programs write to it.'),
       button(t('Accept a bucket'), () => accept(reload))),
     el('ul', { class: 'rows' },
       buckets.map(({ Name, Owner }) =>
         row({ tile: iconTile('bucket'), name: Name, about: t('Belongs to {name}', { name: displayName(Owner) }) },
           button(t('Remove'), () => remove(Name, reload), '', Name))
-      )));
+      )),
+  );
 }
 
 function accept(reload) {
@@ -35,7 +35,7 @@ function accept(reload) {
       el('p', {}, t('Its owner must allow you to write there, and can read all that you write.')),
       field(t('Bucket'), { name: 'bucket', required: true, ...VERBATIM }),
       owner.element,
-    ], [button(t('Cancel'), dialog.close), submit(t('Accept bucket'))], async ({ bucket }) => {
+    ], [cancelButton(dialog), submit(t('Accept bucket'))], async ({ bucket }) => {
       await send('POST', BUCKETS, { Name: bucket.trim(), Owner: (await owner.chosen()).Name });
       dialog.close();
       await reload();

@@ -1,15 +1,15 @@
 // App passwords, tokens and access keys: what programs use in place of the account's password.
 
 import { el } from '../../shared/dom.js';
-import { button, copyField, doneButton, endField, endsAt, field, form, iconButton, openDialog,
+import { button, cancelButton, copyField, doneButton, endField, endsAt, errorLine, field, form, iconButton, openDialog,
   submit } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { t } from '../../shared/language.js';
-import { head, row } from '../../shared/parts.js';
+import { head, row, section, sectionHead } from '../../shared/parts.js';
 import { readsButton } from '../../shared/reads.js';
 import { undoIcon } from '../../shared/rewind/offers.js';
-import { sentence, until } from '../../shared/format.js';
+import { until } from '../../shared/format.js';
 import { acceptedBuckets } from './accepted-buckets.js';
 import { describeLimit, limitFields, limitOf } from './limit.js';
 import { CREDENTIALS, confirmRevocation, createdText, usedText } from './revocation.js';
@@ -60,20 +60,17 @@ export const apps = {
     return [
       head(t('Apps and keys'), t('Give programs one of these instead of your password, with only what they need.')),
       grants.length > 0
-      && el('section', { class: 'part' },
-        el('div', { class: 'head' },
-          el('div', {}, el('h2', {}, t('Connected apps')),
-            el('p', {}, t('You allowed these apps to use your account.')))),
+      && section(sectionHead(t('Connected apps'), t('You allowed these apps to use your account.')),
         // shows no expiry, because each use extends it
         el('ul', { class: 'rows' }, grants.map((one) => credentialRow({ ...one, EndsAt: null }, reload)))),
       ...KINDS.map((kind) =>
-        el('section', { class: 'part' },
-          el('div', { class: 'head' }, el('div', {}, el('h2', {}, kind.title), el('p', {}, kind.use)),
-            button(kind.add, () => create(kind, urls[kind.id], account, reload))),
+        section(
+          sectionHead(kind.title, kind.use, button(kind.add, () => create(kind, urls[kind.id], account, reload))),
           urls[kind.id] && copyField(kind.address, urls[kind.id]),
           el('ul', { class: 'rows' },
             all.filter((one) => one.Kind === kind.id && !one.IsDevice)
-              .map((one) => credentialRow(one, reload, describeLimit(one, account)))))
+              .map((one) => credentialRow(one, reload, describeLimit(one, account)))),
+        )
       ),
       await acceptedBuckets(reload),
     ];
@@ -106,7 +103,7 @@ function credentialRow({ Id, GivenId, Kind, Name, CreatedAt, UsedAt, EndsAt, IsF
 async function create(kind, url, account, reload) {
   const dialog = openDialog(kind.add);
   const limit = await limitFields(account, kind.id === 'access-key').catch((failure) => {
-    dialog.show(el('p', { class: 'error', role: 'alert' }, sentence(failure.message)));
+    dialog.show(errorLine(failure));
   });
   if (!limit) {
     return;
@@ -122,7 +119,7 @@ async function create(kind, url, account, reload) {
           placeholder: t('My laptop'),
         }), endField()),
       ...limit,
-    ], [button(t('Cancel'), dialog.close), submit(kind.create)], async ({ name, days, ...values }) => {
+    ], [cancelButton(dialog), submit(kind.create)], async ({ name, days, ...values }) => {
       const credential = await send('POST', CREDENTIALS, {
         Kind: kind.id,
         Name: name.trim(),

@@ -3,12 +3,12 @@
 import { driveName } from '../../shared/brand.js';
 import { confirmWipe } from '../../shared/devices.js';
 import { el } from '../../shared/dom.js';
-import { button, copyField, doneButton, openDialog } from '../../shared/forms.js';
+import { button, cancelButton, copyField, doneButton, openDialog } from '../../shared/forms.js';
 import { helpUrl } from '../../shared/help.js';
 import { drive, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { rich, t } from '../../shared/language.js';
-import { head, row } from '../../shared/parts.js';
+import { head, row, section, sectionHead } from '../../shared/parts.js';
 import { poll } from '../../shared/poll.js';
 import { qrCode } from '../../shared/qr.js';
 import { readersButton, readsButton } from '../../shared/reads.js';
@@ -29,18 +29,14 @@ export const devices = {
     return [
       head(t('Devices'), t('Keep a folder on your computer in sync, and upload the photos of your phone.')),
       all.length > 0
-      && el('section', { class: 'part' },
-        el('div', { class: 'head' },
-          el('div', {}, el('h2', {}, t('Your devices')),
-            el('p', {}, t('Disconnect a device that you have lost, or do not recognize.')))),
+      && section(sectionHead(t('Your devices'), t('Disconnect a device that you have lost, or do not recognize.')),
         el('ul', { class: 'rows' }, all.map((one) => deviceRow(one, reload)))),
       instructions(() => showCode(session.Account, reload)),
-      el('section', { class: 'part' },
-        el('div', { class: 'head' },
-          el('div', {}, el('h2', {}, t('Downloads')),
-            el('p', {},
-              t('The files that your devices, keys and browsers have read, also after you disconnect them.'))),
-          readersButton())),
+      section(
+        sectionHead(t('Downloads'),
+          t('The files that your devices, keys and browsers have read, also after you disconnect them.'),
+          readersButton()),
+      ),
     ];
   },
 };
@@ -72,11 +68,12 @@ function instructions(onScan) {
   const card = (picture, title, steps, action) =>
     el('div', { class: 'card connect' }, el('h3', {}, iconTile(picture), title),
       el('ol', {}, steps.map((step) => el('li', {}, step))), action);
-  return el('section', { class: 'part' },
-    el('div', { class: 'head' },
-      el('div', {}, el('h2', {}, t('Connect a device')),
-        el('p', {}, t('{drive} works with the free Nextcloud apps.', { drive: driveName }), ' ',
-          el('a', { href: helpUrl('docs/use/sync.html') }, t('Read the guide'))))),
+  return section(
+    sectionHead(t('Connect a device'), [
+      t('{drive} works with the free Nextcloud apps.', { drive: driveName }),
+      ' ',
+      el('a', { href: helpUrl('docs/use/sync.html') }, t('Read the guide')),
+    ]),
     el('div', { class: 'pair' },
       card('screen', t('Computer'), [
         t('Install the Nextcloud app for Windows, macOS or Linux.'),
@@ -88,7 +85,8 @@ function instructions(onScan) {
         t('Choose “Log in”, then the QR code symbol.'),
         t('Scan your code, or enter the address instead.'),
       ], button(t('Show QR code'), onScan, 'primary'))),
-    el('p', { class: 'note' }, t('{drive} is not affiliated with Nextcloud.', { drive: driveName })));
+    el('p', { class: 'note' }, t('{drive} is not affiliated with Nextcloud.', { drive: driveName })),
+  );
 }
 
 /** Shows a code until it is scanned or has expired. Closing the dialog ends a code that was not scanned. */
@@ -105,7 +103,7 @@ async function showCode(account, reload) {
     qrCode(`nc://onetime-login/user:${account}&password:${created.Code}&server:${ADDRESS}`, t('QR code for the app'),
       t('Works once, within 10 minutes')),
     el('p', { class: 'notice' }, t('Do not show it to others: it gives access to all your files.')),
-    el('div', { class: 'buttons' }, button(t('Cancel'), dialog.close)));
+    el('div', { class: 'buttons' }, cancelButton(dialog)));
   const stop = poll(async () => {
     const device = await find();
     if (device?.UsedAt !== null) {

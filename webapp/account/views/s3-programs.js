@@ -1,8 +1,7 @@
 // The endpoint of S3, and the lines that connect common programs to it.
 
-import { copyWithFeedback } from '../../shared/copy.js';
 import { el } from '../../shared/dom.js';
-import { button } from '../../shared/forms.js';
+import { copyButton } from '../../shared/forms.js';
 import { helpLink } from '../../shared/help.js';
 import { t } from '../../shared/language.js';
 
@@ -41,11 +40,10 @@ export function s3Programs(endpoint, { User: id, Secret: secret }, folder) {
 }
 
 function program(name, lines) {
-  const copy = ({ currentTarget }) => copyWithFeedback(currentTarget, lines.join('\n'));
   const toggle = ({ target }) => target.open && target.scrollIntoView({ block: 'nearest' });
   return el('details', { name: 'program', toggle }, el('summary', { translate: 'no' }, name),
     el('div', { class: 'stack' }, el('pre', { class: 'commands' }, lines.map((line) => el('span', {}, line))),
-      el('div', { class: 'buttons' }, button(t('Copy commands'), copy, '', name))));
+      el('div', { class: 'buttons' }, copyButton(t('Copy commands'), lines.join('\n'), '', name))));
 }
 
 const quoted = (word) => (/^[\w.:/@+=-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`);

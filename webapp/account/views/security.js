@@ -2,11 +2,12 @@
 
 import { browserName } from '../../shared/devices.js';
 import { el } from '../../shared/dom.js';
-import { button, confirmAction, field, form, newPasswordField, openDialog, submit } from '../../shared/forms.js';
+import { button, cancelButton, confirmAction, currentPasswordField, form, newPasswordField, openDialog,
+  submit } from '../../shared/forms.js';
 import { drive, withMessages, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { t } from '../../shared/language.js';
-import { head, row } from '../../shared/parts.js';
+import { head, row, section, sectionHead } from '../../shared/parts.js';
 import { offerUndo, undoIcon } from '../../shared/rewind/offers.js';
 import { LOCKED_OUT, signIn } from '../../shared/session.js';
 import { date } from '../../shared/format.js';
@@ -38,18 +39,17 @@ export const security = {
       head(t('Security'), t('You sign in as {name}.', { name: session.Account })),
       signOn.OwnProvider
         ? providerSection(signOn)
-        : el('section', { class: 'part' },
-          el('div', { class: 'head' },
-            el('div', {}, el('h2', {}, t('Password')),
-              el('p', {}, t('A new password signs you out in other browsers.'))),
-            button(t('Change password'), () => changePassword(session)))),
+        : section(
+          sectionHead(t('Password'), t('A new password signs you out in other browsers.'),
+            button(t('Change password'), () => changePassword(session))),
+        ),
       factor,
       email,
-      el('section', { class: 'part' },
-        el('div', { class: 'head' },
-          el('div', {}, el('h2', {}, t('Where you are signed in')),
-            el('p', {}, t('If you do not recognize one of these, sign it out and change your password.')))),
-        el('ul', { class: 'rows' }, sessions.map((one) => sessionRow(one, reload)))),
+      section(
+        sectionHead(t('Where you are signed in'),
+          t('If you do not recognize one of these, sign it out and change your password.')),
+        el('ul', { class: 'rows' }, sessions.map((one) => sessionRow(one, reload))),
+      ),
     ];
   },
 };
@@ -59,10 +59,10 @@ function changePassword(session) {
   dialog.show(form([
     // for password managers
     el('input', { hidden: true, readonly: true, autocomplete: 'username', value: session.Account }),
-    field(t('Current password'), { name: 'old', type: 'password', required: true, autocomplete: 'current-password' }),
+    currentPasswordField(t('Current password'), 'old'),
     newPasswordField(t('New password')),
     el('p', { class: 'soft' }, t('If you have a second factor, you then sign in again with the new password.')),
-  ], [button(t('Cancel'), dialog.close), submit(t('Save password'))], async ({ old, password }) => {
+  ], [cancelButton(dialog), submit(t('Save password'))], async ({ old, password }) => {
     await send('PUT', drive('account/password'), { OldPassword: old, Password: password })
       .catch(withMessages({ 403: t('That is not your current password. Try again.'), 429: LOCKED_OUT }));
     // This session has ended too. If the sign-in fails, or needs a code, the page shows its form.

@@ -3,11 +3,11 @@
 import { displayName } from '../../shared/display-names.js';
 import { el } from '../../shared/dom.js';
 import { bytes, date } from '../../shared/format.js';
-import { button, confirmAction, field, form, openDialog, option, submit } from '../../shared/forms.js';
+import { button, cancelButton, confirmAction, field, form, openDialog, option, submit } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
 import { iconTile } from '../../shared/icons.js';
 import { t } from '../../shared/language.js';
-import { head, row } from '../../shared/parts.js';
+import { head, row, section, sectionHead } from '../../shared/parts.js';
 import { usage } from '../../shared/usage.js';
 import { sharedStores, spaceStorage } from './storage/status.js';
 
@@ -68,7 +68,7 @@ async function editHistory(space, reload) {
       }, t('If you lower this, older versions are deleted at once. You cannot undo that.')),
       option(t('Also for S3 programs'), { type: 'checkbox', name: 's3', checked: settings.KeepsS3History },
         t('Otherwise, what they overwrite or delete in a bucket that they created is gone at once.')),
-    ], [button(t('Cancel'), dialog.close), submit(t('Save'))], async (values) => {
+    ], [cancelButton(dialog), submit(t('Save'))], async (values) => {
       await send('PUT', url, { HistoryDays: Number(values.days), KeepsS3History: 's3' in values });
       dialog.close();
       await reload();
@@ -91,7 +91,7 @@ async function editSearch(space) {
           + 'and finds only names.')),
       el('p', { class: 'soft' },
         t('This applies only if an administrator has turned on search in contents, and never to encrypted files.')),
-    ], [button(t('Cancel'), dialog.close), submit(t('Save'))], async (values) => {
+    ], [cancelButton(dialog), submit(t('Save'))], async (values) => {
       await send('PUT', url, { SearchInContents: 'contents' in values });
       dialog.close();
     }),
@@ -99,11 +99,11 @@ async function editSearch(space) {
 }
 
 function unfinished(uploads, reload) {
-  return el('section', { class: 'part' },
-    el('div', { class: 'head' },
-      el('div', {}, el('h2', {}, t('Unfinished uploads')),
-        el('p', {}, t('A sync app or an S3 program started these. Each is deleted after a day without progress.')))),
-    el('ul', { class: 'rows' }, uploads.map((upload) => uploadRow(upload, reload))));
+  return section(
+    sectionHead(t('Unfinished uploads'),
+      t('A sync app or an S3 program started these. Each is deleted after a day without progress.')),
+    el('ul', { class: 'rows' }, uploads.map((upload) => uploadRow(upload, reload))),
+  );
 }
 
 function uploadRow({ Id, Space, Path, Size, CreatedAt }, reload) {

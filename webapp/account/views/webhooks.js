@@ -2,8 +2,8 @@
 
 import { el } from '../../shared/dom.js';
 import { dayAndTime, exactTime, sentence } from '../../shared/format.js';
-import { VERBATIM, button, confirmAction, copyField, doneButton, field, form, openDialog, select,
-  submit } from '../../shared/forms.js';
+import { VERBATIM, button, cancelButton, confirmAction, copyField, doneButton, errorLine, field, form, openDialog,
+  select, submit } from '../../shared/forms.js';
 import { helpLink, helpUrl } from '../../shared/help.js';
 import { drive, send } from '../../shared/http.js';
 import { rich, t } from '../../shared/language.js';
@@ -163,7 +163,7 @@ async function test(url) {
     ({ Error: reason }) => (reason
       ? el('p', { class: 'error', role: 'alert' }, t('The test message was not delivered.'), technicalDetail(reason))
       : el('p', { role: 'alert' }, t('The receiver has accepted the test message.'))),
-    ({ message }) => el('p', { class: 'error', role: 'alert' }, sentence(message)),
+    errorLine,
   );
   dialog.show(outcome, doneButton(dialog));
 }
@@ -197,7 +197,7 @@ function create(spaces, account, refresh) {
       select(t('Events'), 'events', Object.entries(EVENTS)),
       el('div', { class: 'columns' }, field(t('Path begins with (optional)'), { name: 'prefix', ...VERBATIM }),
         field(t('Path ends with (optional)'), { name: 'suffix', placeholder: '.jpg', ...VERBATIM })),
-    ], [button(t('Cancel'), dialog.close), submit(t('Create webhook'))], async (values) => {
+    ], [cancelButton(dialog), submit(t('Create webhook'))], async (values) => {
       const filter = { Events: values.events.split(','), Prefix: values.prefix, Suffix: values.suffix };
       const { Secret: secret } = await send('POST', urlOf(values.space), {
         Path: pathOf(values.folder),

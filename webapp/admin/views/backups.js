@@ -1,7 +1,7 @@
 // How the backups go, and their restore points. The address names a folder in a point: #backups/12/ada/photos/
 
 import { sentence } from '../../shared/format.js';
-import { button } from '../../shared/forms.js';
+import { button, errorLine } from '../../shared/forms.js';
 import { poll } from '../../shared/poll.js';
 import * as api from '../api.js';
 import { withCommands } from '../directory.js';
@@ -39,7 +39,7 @@ async function showPlan(view, { attempt, reload }) {
       if (!points.hasChildNodes()) {
         points.append(card('Restore points', el('p', { class: 'soft' }, 'Reading the list…')));
       }
-      api.get('restore-points').then(pointsTable, ({ message }) => el('p', { class: 'error' }, sentence(message)))
+      api.get('restore-points').then(pointsTable, errorLine)
         .then((content) => state === listedFor && points.replaceChildren(card('Restore points', content)));
     }
   };

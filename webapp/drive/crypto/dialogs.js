@@ -3,7 +3,7 @@
 import { driveName } from '../../shared/brand.js';
 import { displayName } from '../../shared/display-names.js';
 import { el } from '../../shared/dom.js';
-import { VERBATIM, button, field, form, openDialog, option, submit } from '../../shared/forms.js';
+import { VERBATIM, button, cancelButton, field, form, openDialog, option, submit } from '../../shared/forms.js';
 import { faceTile } from '../../shared/icons.js';
 import { t } from '../../shared/language.js';
 import { row } from '../../shared/parts.js';
@@ -17,7 +17,6 @@ const LOSS = t('No administrator can reset your encryption password. If you lose
 
 const paragraph = (text) => el('p', {}, text);
 const warning = (text) => el('p', { class: 'notice' }, text);
-const cancel = (dialog) => button(t('Cancel'), dialog.close, 'quiet');
 const passwordField = () =>
   field(t('Encryption password'), { name: 'encryption', type: 'password', required: true, autocomplete: 'off' });
 const newPasswordFields = () => [
@@ -58,7 +57,7 @@ export function askToEncrypt(space, title, account) {
       el('div', { class: 'buttons' }, button(t('Close'), dialog.close)));
   } else if (keyring.hasKeyPair()) {
     dialog.show(
-      form([...about, passwordField()], [cancel(dialog), submit(t('Encrypt'))],
+      form([...about, passwordField()], [cancelButton(dialog), submit(t('Encrypt'))],
         ({ encryption }) => keyring.unlock(encryption).then(start)),
     );
   } else {
@@ -82,7 +81,7 @@ export function askToUnlock() {
         paragraph(t('With your recovery key you can choose a new password.')),
         field(t('Recovery key'), { name: 'recovery', required: true, placeholder: 'RK-', ...VERBATIM }),
         ...newPasswordFields(),
-      ], [cancel(dialog), submit(t('Set password'))],
+      ], [cancelButton(dialog), submit(t('Set password'))],
         (values) => keyring.recover(values.recovery, confirmed(values)).then(dialog.close)),
     );
   dialog.show(
@@ -120,7 +119,7 @@ export async function showKeys(space, isEmpty) {
   const showChange = () =>
     dialog.show(
       form([paragraph(t('Your recovery key stays the same.')), ...newPasswordFields()], [
-        cancel(dialog),
+        cancelButton(dialog),
         submit(t('Change password')),
       ],
         (values) =>
@@ -129,7 +128,7 @@ export async function showKeys(space, isEmpty) {
   const showStop = () =>
     dialog.show(
       form([paragraph(t('The server can read what you store here from now on.'))], [
-        cancel(dialog),
+        cancelButton(dialog),
         submit(t('Stop encrypting'), 'danger'),
       ], () => keyring.stopEncryption(space).then(dialog.close)),
     );
@@ -173,7 +172,7 @@ function showNewPassword(dialog, about, account, then) {
       }),
     );
   dialog.show(
-    form([...about, ...newPasswordFields()], [cancel(dialog), submit(t('Continue'))],
+    form([...about, ...newPasswordFields()], [cancelButton(dialog), submit(t('Continue'))],
       (values) => showRecoveryKey(confirmed(values))),
   );
 }
@@ -192,7 +191,7 @@ function comparison(dialog, name, expected, label, act, more = '') {
       name: 'compared',
       required: true,
     }),
-  ], [cancel(dialog), submit(label)], act);
+  ], [cancelButton(dialog), submit(label)], act);
 }
 
 function statusOf({ PublicKey, HasKey }) {

@@ -2,7 +2,7 @@
 
 import { shortName } from '../../shared/display-names.js';
 import { el, replaceIfChanged } from '../../shared/dom.js';
-import { button, form, openDialog, submit } from '../../shared/forms.js';
+import { button, cancelButton, form, openDialog, submit } from '../../shared/forms.js';
 import { t } from '../../shared/language.js';
 import { peoplePicker } from '../../shared/people-picker.js';
 import { FILTERS } from './choices.js';
@@ -52,7 +52,7 @@ function askPerson() {
   showFilters(currentQuery()); // the menu shows its old choice if the user cancels
   const dialog = openDialog(t('Last changed by'));
   const person = peoplePicker(t('Person'), { name: 'name', required: true }, { accepts: ({ IsGroup }) => !IsGroup });
-  dialog.show(form([person.element], [button(t('Cancel'), dialog.close), submit(t('Show files'))], () => {
+  dialog.show(form([person.element], [cancelButton(dialog), submit(t('Show files'))], () => {
     dialog.close();
     setFilter('by', shortName(person.value()).toLowerCase());
   }));

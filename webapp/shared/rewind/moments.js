@@ -1,8 +1,8 @@
 // The first step of a rewind: the user chooses a day and one of its bursts of changes, or types a time.
 
 import { el } from '../dom.js';
-import { dayName, exactTime, sentence, timeOfDay } from '../format.js';
-import { button, field, form, submit } from '../forms.js';
+import { dayName, exactTime, timeOfDay } from '../format.js';
+import { button, errorLine, field, form, submit } from '../forms.js';
 import { icon } from '../icons.js';
 import { t } from '../language.js';
 import { chart, daysOf, describe, legend, likeliestDay, startOfDay, sumOf } from './chart.js';
@@ -46,7 +46,7 @@ export async function momentChooser(loadChart, onChoose) {
       .then(({ Bars }) => choices(burstsOf(Bars.filter(({ First }) => new Date(First) < startOfDay(day.start, 1)))), (
         failure,
       ) => [
-        el('p', { class: 'error' }, sentence(failure.message)),
+        errorLine(failure),
         button(t('Try again'), () => showDay(day), 'more'),
       ]);
     if (wanted === day) {

@@ -1,8 +1,7 @@
 // The steps of a dialog that goes back in time: the user chooses a moment, and then sees what would change.
 
 import { el, find } from '../dom.js';
-import { sentence } from '../format.js';
-import { button } from '../forms.js';
+import { button, errorLine } from '../forms.js';
 import { t } from '../language.js';
 import { momentChooser } from './moments.js';
 
@@ -49,5 +48,4 @@ export function rewindSteps(loadChart, preview) {
 
 /** An error, with the buttons that lead on from it. */
 export const failureNote = (failure, ...buttons) =>
-  el('div', { class: 'stack' }, el('p', { class: 'error', role: 'alert' }, sentence(failure.message)),
-    el('div', { class: 'buttons' }, buttons));
+  el('div', { class: 'stack' }, errorLine(failure), el('div', { class: 'buttons' }, buttons));

@@ -1,10 +1,10 @@
 // The dialogs that add a store or renew its credentials. Their `owner` is {scope, providers, refresh}: `scope` is
 // {Space} or {IsShared: true}, and `providers` are those that this server offers.
 
-import { copyWithFeedback } from '../../../shared/copy.js';
 import { el } from '../../../shared/dom.js';
 import { sentence } from '../../../shared/format.js';
-import { VERBATIM, button, doneButton, field, form, openDialog, submit } from '../../../shared/forms.js';
+import { VERBATIM, button, cancelButton, copyButton, doneButton, field, form, openDialog,
+  submit } from '../../../shared/forms.js';
 import { helpLink } from '../../../shared/help.js';
 import { drive, send } from '../../../shared/http.js';
 import { icon, iconTile } from '../../../shared/icons.js';
@@ -82,12 +82,11 @@ export function reconnect({ Id, Kind, Name }, { scope, providers, refresh }) {
   }
   const dialog = openDialog(t('Sign in to “{name}” again', { name: Name }));
   dialog.show(
-    form([KINDS[Kind].credentials()], [button(t('Cancel'), dialog.close), submit(t('Test and save'))],
-      async (values) => {
-        await send('PUT', `${CLOUDS}/${Id}/credentials`, { ...scope, ...values });
-        dialog.show(el('p', {}, t('That works. The list shows it within a minute.')), doneButton(dialog));
-        await refresh();
-      }),
+    form([KINDS[Kind].credentials()], [cancelButton(dialog), submit(t('Test and save'))], async (values) => {
+      await send('PUT', `${CLOUDS}/${Id}/credentials`, { ...scope, ...values });
+      dialog.show(el('p', {}, t('That works. The list shows it within a minute.')), doneButton(dialog));
+      await refresh();
+    }),
   );
 }
 
@@ -114,12 +113,12 @@ async function computer({ Space, IsShared }, back) {
     `apidrive login ${ROOT.replace(/\/$/, '')}`,
     `apidrive member ${IsShared ? '--shared' : `--space ${Space}`} --size 100GB --path pieces`,
   ];
-  const copy = ({ currentTarget }) => copyWithFeedback(currentTarget, commands.join(' && '));
   return [
     el('p', {}, t('Run these commands on the computer, with the size and folder that you want to lend. Both ask for '
       + 'your password. The computer appears in the list, and stores files for as long as the second command runs.')),
     el('pre', { class: 'commands' }, commands.map((command) => el('span', {}, command))),
     guide,
-    el('div', { class: 'buttons' }, button(t('Back'), back), button(t('Copy commands'), copy, 'primary')),
+    el('div', { class: 'buttons' }, button(t('Back'), back),
+      copyButton(t('Copy commands'), commands.join(' && '), 'primary')),
   ];
 }

@@ -2,7 +2,7 @@
 
 import { PLACES, survival } from './summary.js';
 import { el, find } from '../../../shared/dom.js';
-import { button, field, form, openDialog, option, submit, valuesOf } from '../../../shared/forms.js';
+import { cancelButton, field, form, openDialog, option, submit, valuesOf } from '../../../shared/forms.js';
 import { send } from '../../../shared/http.js';
 import { t } from '../../../shared/language.js';
 
@@ -52,7 +52,7 @@ export function choosePolicy({ Policy: policy, Stores: stores }, url, refresh) {
     copies,
     pieces,
     outcome,
-  ], [button(t('Cancel'), dialog.close), submit(t('Save'))], async (values) => {
+  ], [cancelButton(dialog), submit(t('Save'))], async (values) => {
     const layout = layoutOf(values);
     const isSame = Object.keys(layout).every((name) => layout[name] === policy[name]);
     await send('PUT', url, isSame ? policy : layout); // keeps a size and age that were set on the command line

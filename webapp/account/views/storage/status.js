@@ -6,6 +6,7 @@ import { lifetime, portion, sentence } from '../../../shared/format.js';
 import { button } from '../../../shared/forms.js';
 import { drive, send } from '../../../shared/http.js';
 import { t } from '../../../shared/language.js';
+import { sectionHead } from '../../../shared/parts.js';
 import { addStore } from './add-store.js';
 import { choosePolicy } from './policy.js';
 import { storeList } from './stores.js';
@@ -54,9 +55,7 @@ export function sharedStores(providers) {
   const url = drive('storage/shared');
   const owner = { scope: { IsShared: true }, providers, url };
   return live(url, 'part', (stores, refresh) => [
-    el('div', { class: 'head' },
-      el('div', {}, el('h2', {}, t('Shared storage')),
-        el('p', {}, t('Storage that every account and group may use. Only administrators manage it.'))),
+    sectionHead(t('Shared storage'), t('Storage that every account and group may use. Only administrators manage it.'),
       button(t('Add shared storage'), () => addStore({ ...owner, refresh }))),
     storeList(stores.filter(({ Kind }) => Kind !== 'object_store'), { ...owner, refresh }), // the admin page has that
   ]);

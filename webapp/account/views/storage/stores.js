@@ -3,7 +3,8 @@
 import { technicalDetail } from '../technical-detail.js';
 import { el } from '../../../shared/dom.js';
 import { bytes, date } from '../../../shared/format.js';
-import { button, confirmAction, doneButton, form, iconButton, openDialog, submit } from '../../../shared/forms.js';
+import { button, cancelButton, confirmAction, doneButton, form, iconButton, openDialog,
+  submit } from '../../../shared/forms.js';
 import { send } from '../../../shared/http.js';
 import { iconTile } from '../../../shared/icons.js';
 import { t } from '../../../shared/language.js';
@@ -98,7 +99,7 @@ function verify(title, stores, { url }) {
   const dialog = openDialog(title);
   const text = t('The server reads all {size} from there, and repairs what is missing or damaged. '
     + 'It also does this regularly by itself.', { size: bytes(totalBytes(stores)) });
-  dialog.show(form([el('p', {}, text)], [button(t('Cancel'), dialog.close), submit(t('Check now'))], async () => {
+  dialog.show(form([el('p', {}, text)], [cancelButton(dialog), submit(t('Check now'))], async () => {
     for (const { Id } of stores) {
       await send('POST', `${url}/${Id}/verify`);
     }

@@ -1,6 +1,6 @@
 // The dialog that chooses what makes the backups, where they are, and how many are kept.
 
-import { VERBATIM, button, field, form, openDialog, select, submit } from '../../../shared/forms.js';
+import { VERBATIM, cancelButton, field, form, openDialog, select, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
 
@@ -38,7 +38,7 @@ export function editPlan(plan, reload) {
     groups.forEach((applies, fields) => Object.assign(fields, { hidden: !applies(), disabled: !applies() }));
 
   const dialog = openDialog('Backups');
-  const fields = form([maker, ...groups.keys()], [button('Cancel', dialog.close), submit('Save')], async (values) => {
+  const fields = form([maker, ...groups.keys()], [cancelButton(dialog), submit('Save')], async (values) => {
     const [Daily, Weekly, Monthly] = [values.daily, values.weekly, values.monthly].map((text) => text && Number(text));
     const chosen = values.place === 'bucket' ? bucketOf(values) : folders.get(values.place);
     await api.put('backup-plan', {

@@ -1,7 +1,8 @@
 // Brings back a file or folder, and shows how far that is.
 
 import { sentence } from '../../../shared/format.js';
-import { VERBATIM, button, doneButton, field, form, openDialog, submit } from '../../../shared/forms.js';
+import { VERBATIM, cancelButton, doneButton, errorLine, field, form, openDialog,
+  submit } from '../../../shared/forms.js';
 import { encodePath } from '../../../shared/http.js';
 import { poll } from '../../../shared/poll.js';
 import * as api from '../../api.js';
@@ -19,7 +20,7 @@ export function bringBack(point, folder, name) {
       el('p', {}, 'Nothing is replaced. If the name is taken, the date of the backup is added to it.'),
       field('Into another folder (optional)', { name: 'into', placeholder: folder || name, ...VERBATIM },
         'Begin with the name of a person or group. Everyone who can open that folder can then read it.'),
-    ], [button('Cancel', dialog.close), submit('Bring back')], async ({ into }) => {
+    ], [cancelButton(dialog), submit('Bring back')], async ({ into }) => {
       const { Id } = await api.post(`restore-points/${point}/restores`, {
         Path: folder + name,
         Into: into || undefined,
@@ -42,7 +43,7 @@ function follow(id, dialog) {
     if (!restore.IsRunning) {
       stop();
     }
-  }, INTERVAL, (error) => error && status.replaceChildren(el('p', { class: 'error' }, sentence(error.message))));
+  }, INTERVAL, (error) => error && status.replaceChildren(errorLine(error)));
   dialog.closed.then(stop);
 }
 

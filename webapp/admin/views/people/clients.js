@@ -1,7 +1,8 @@
 // The dialog with a person's devices, keys and sessions, in which an administrator ends one of them.
 
 import { browserName, confirmWipe } from '../../../shared/devices.js';
-import { button, confirmAction, field, form, openDialog, select, submit, VERBATIM } from '../../../shared/forms.js';
+import { button, cancelButton, confirmAction, field, form, openDialog, select, submit,
+  VERBATIM } from '../../../shared/forms.js';
 import { helpLink } from '../../../shared/help.js';
 import { offerUndo, undoButton } from '../../../shared/rewind/offers.js';
 import * as api from '../../api.js';
@@ -58,7 +59,7 @@ async function addKey(person, refresh) {
         ['', `The buckets of ${person}`],
         ...groups.map(({ Name, DisplayName }) => [Name, `The buckets of ${DisplayName}`]),
       ]),
-    ], [button('Cancel', dialog.close), submit('Add key')], async ({ Space, ...values }) => {
+    ], [cancelButton(dialog), submit('Add key')], async ({ Space, ...values }) => {
       await api.post(`accounts/${person}/access-keys`, { ...values, ...Space && { Space } });
       dialog.close();
       await refresh();

@@ -1,6 +1,7 @@
 // The dialogs that create and change accounts and groups. `tools` are what main.js gives to each view.
 
-import { button, emailField, field, form, nameField, openDialog, option, submit } from '../../../shared/forms.js';
+import { button, cancelButton, emailField, field, form, nameField, openDialog, option,
+  submit } from '../../../shared/forms.js';
 import { openMembers } from '../../../shared/members.js';
 import { usage } from '../../../shared/usage.js';
 import * as api from '../../api.js';
@@ -27,7 +28,7 @@ export function createGroup(groups, { reload }) {
   const dialog = openDialog('New group');
   dialog.show(
     form([groupNameField(), el('p', { class: 'soft' }, 'You add its members in the next step.')], [
-      button('Cancel', dialog.close),
+      cancelButton(dialog),
       submit('Create group'),
     ], async (values) => {
       const DisplayName = values.displayName.trim();

@@ -1,8 +1,7 @@
 // Invites the people of a pasted list, one request for each, and shows the result of each line.
 
 import { find } from '../../../shared/dom.js';
-import { copyWithFeedback } from '../../../shared/copy.js';
-import { VERBATIM, button, form, openDialog, submit } from '../../../shared/forms.js';
+import { VERBATIM, button, cancelButton, copyButton, form, openDialog, submit } from '../../../shared/forms.js';
 import { sentence } from '../../../shared/format.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
@@ -24,7 +23,7 @@ export async function inviteMany({ reload }) {
       el('textarea', { name: 'list', rows: 10, required: true, placeholder: EXAMPLE, ...VERBATIM }),
       el('small', {}, 'One person on each line, with a full name, an address or both. You can paste two columns of a '
         + 'spreadsheet, or the recipients of an e-mail.')),
-  ], [button('Cancel', dialog.close), submit('Next')], ({ list }) => {
+  ], [cancelButton(dialog), submit('Next')], ({ list }) => {
     const people = parse(list, accounts);
     if (people.length > MAX_PEOPLE) {
       throw new Error(`Invite at most ${MAX_PEOPLE} people at a time.`);
@@ -121,8 +120,7 @@ function outcome(people, dialog) {
       ...unsent,
       ...invited.filter((person) => !unsent.includes(person)),
     ]),
-    el('div', { class: 'buttons' },
-      unsent.length > 0 && button('Copy all links', ({ currentTarget }) => copyWithFeedback(currentTarget, links)),
+    el('div', { class: 'buttons' }, unsent.length > 0 && copyButton('Copy all links', links),
       button('Done', dialog.close, 'primary')),
   ];
 }
@@ -140,7 +138,6 @@ function itemOf(person) {
     invitation
       && (invitation.SentTo
         ? el('span', { class: 'pill' }, 'Sent')
-        : button('Copy link', ({ currentTarget }) => copyWithFeedback(currentTarget, invitation.Url), 'quiet',
-          title)));
+        : copyButton('Copy link', invitation.Url, 'quiet', title)));
   return person.item;
 }

@@ -1,6 +1,6 @@
 // The dialogs that let a person in: invitations, reset links, and the removal of a lost second factor.
 
-import { button, confirmAction, doneButton, emailField, field, form, linkField, nameField, openDialog, option,
+import { cancelButton, confirmAction, doneButton, emailField, field, form, linkField, nameField, openDialog, option,
   submit } from '../../../shared/forms.js';
 import { sentence, until } from '../../../shared/format.js';
 import * as api from '../../api.js';
@@ -29,7 +29,7 @@ export async function invite({ reload }) {
         : 'No mail server is set, so you get a link to send yourself.'),
       administratorOption({}),
       ...claim.fields,
-    ], [button('Cancel', dialog.close), submit('Create invitation')], async (values) => {
+    ], [cancelButton(dialog), submit('Create invitation')], async (values) => {
       showLink(dialog, await createPerson(values, { IsAdministrator: 'administrator' in values, SendsMail }));
       await reload();
     }),
@@ -47,7 +47,7 @@ export async function createOwnAccount() {
       nameField('Name for signing in'),
       emailField('E-mail address (optional)'),
       ...claim.fields,
-    ], [button('Cancel', dialog.close), submit('Next: choose a password')], async (values) => {
+    ], [cancelButton(dialog), submit('Next: choose a password')], async (values) => {
       const { Url } = await createPerson(values, { IsAdministrator: true });
       location.assign(`../account/${new URL(Url).hash}`);
     }),
@@ -88,7 +88,7 @@ export async function resetPassword(account, { reload }) {
         name: 'address',
         checked: true,
       }, 'Check that this is the address of the right person.'),
-    ], [button('Cancel', dialog.close), submit('Create link')], async ({ address }) => {
+    ], [cancelButton(dialog), submit('Create link')], async ({ address }) => {
       showLink(dialog, await (address
         ? api.post(`accounts/${Name}/invitation`, { Email, SendsMail })
         : api.post(`accounts/${Name}/password-link`)));

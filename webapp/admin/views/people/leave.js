@@ -1,6 +1,7 @@
 // The dialog in which a person leaves. It shows beforehand what will happen, and what stands in the way.
 
-import { VERBATIM, button, field, form, inputOf, openDialog, option, submit } from '../../../shared/forms.js';
+import { VERBATIM, button, cancelButton, field, form, inputOf, openDialog, option,
+  submit } from '../../../shared/forms.js';
 import { linkList, linksOf } from '../../../shared/hand-over.js';
 import { peoplePicker } from '../../../shared/people-picker.js';
 import * as api from '../../api.js';
@@ -43,7 +44,7 @@ export async function leave(person, { reload, notify }) {
     linkBox,
     el('ul', { class: 'consequences' }, effects(person, facts).map((text) => el('li', {}, text))),
     progress,
-  ], [button('Cancel', dialog.close), submit('Let them leave', 'danger')], async (values) => {
+  ], [cancelButton(dialog), submit('Let them leave', 'danger')], async (values) => {
     const heir = values.files === 'hand-over' ? await successor.chosen() : null;
     const chosen = await Promise.all(managers.map((picker) => (picker.value() ? picker.chosen() : null)));
     for (const [index, manager] of chosen.entries()) {

@@ -1,6 +1,6 @@
 // The dialogs for a break-in: lock an account, review what it has made, undo its changes, and unlock it.
 
-import { button, confirmAction, doneButton, form, openDialog, submit } from '../../../shared/forms.js';
+import { button, cancelButton, confirmAction, doneButton, form, openDialog, submit } from '../../../shared/forms.js';
 import { reviewPanel } from '../../../shared/review.js';
 import { openUndo } from '../../../shared/rewind/undo.js';
 import * as api from '../../api.js';
@@ -47,7 +47,7 @@ export async function unlock({ Name, DisplayName, Provider, LockedAt }, { reload
   const dialog = openDialog(`Unlock ${DisplayName}`);
   dialog.closed.then(reload);
   dialog.show(el('p', {}, 'First remove what an intruder has made: all links that are left work again.'), panel,
-    form([], [button('Cancel', dialog.close), submit('Unlock')], async () => {
+    form([], [cancelButton(dialog), submit('Unlock')], async () => {
       if (panel.querySelector('input:checked')) {
         throw new Error('First remove the ticked items, or untick them.');
       }

@@ -1,6 +1,7 @@
 // The dialogs that add and forget servers.
 
-import { button, copyField, doneButton, form, isLoopback, openDialog, option, submit } from '../../../shared/forms.js';
+import { cancelButton, copyField, doneButton, form, isLoopback, openDialog, option,
+  submit } from '../../../shared/forms.js';
 import { helpLink } from '../../../shared/help.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
@@ -32,7 +33,7 @@ export async function addServer() {
       warning,
       option('Storage only', { type: 'checkbox', name: 'storage' },
         'It stores copies, but cannot open private files. People cannot sign in there.'),
-    ], [button('Cancel', dialog.close), submit('Create token')], async (values) => {
+    ], [cancelButton(dialog), submit('Create token')], async (values) => {
       const { Token } = await api.post('join-tokens', { Role: 'storage' in values ? 'storage' : 'full' });
       dialog.show(
         el('p', {}, 'Run this on the new server within an hour. It works once, and is not shown again.'),

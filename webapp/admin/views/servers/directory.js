@@ -1,7 +1,7 @@
 // The servers of the directory: their parts, past failovers, and the planned switch. All from the route `directory`.
 
 import { timeOfDay } from '../../../shared/format.js';
-import { button, form, openDialog, select, submit } from '../../../shared/forms.js';
+import { cancelButton, form, openDialog, select, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { isStorageServer, withCommands } from '../../directory.js';
 import { el } from '../../dom.js';
@@ -65,7 +65,7 @@ async function switchPrimary({ notify }) {
       + 'Requests wait for a moment, and nothing is lost.'),
     select('New primary', 'to', successors.map(({ Id, Url }) => [Id, host(Url)])),
     progress,
-  ], [button('Cancel', dialog.close), submit('Switch')], async ({ to }, pressed) => {
+  ], [cancelButton(dialog), submit('Switch')], async ({ to }, pressed) => {
     const cancel = /** @type {HTMLButtonElement} */ (pressed.previousElementSibling);
     cancel.disabled = true; // a switch cannot be called back
     progress.textContent = `${primary} is handing over. This takes a few seconds…`;

@@ -1,7 +1,7 @@
 // LDAP and Active Directory: the settings, and what the job last found. People and groups are under Single sign-on.
 
 import { exactTime, sentence } from '../../../shared/format.js';
-import { VERBATIM, button, confirmAction, form, openDialog, submit } from '../../../shared/forms.js';
+import { VERBATIM, button, cancelButton, confirmAction, form, openDialog, submit } from '../../../shared/forms.js';
 import { helpLink } from '../../../shared/help.js';
 import * as api from '../../api.js';
 import { card, el, facts, intro } from '../../dom.js';
@@ -120,7 +120,7 @@ async function findPeople({ notify }) {
       el('label', { class: 'labelled' }, 'User names or e-mail addresses, one a line',
         el('textarea', { name: 'names', rows: 8, required: true, ...VERBATIM },
           local.map(({ Name }) => Name).join('\n'))),
-    ], [button('Cancel', dialog.close), submit('Find')], async ({ names }) => {
+    ], [cancelButton(dialog), submit('Find')], async ({ names }) => {
       const Names = names.split('\n').map((name) => name.trim()).filter(Boolean);
       const { NotFound } = await api.post('ldap/people', { Names });
       const missing = `The LDAP server does not have ${NotFound.join(', ')}.`;

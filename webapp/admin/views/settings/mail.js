@@ -1,6 +1,6 @@
 // The mail server, and whether e-mail works.
 
-import { VERBATIM, button, confirmAction, emailField, field, form, inputOf, openDialog, select,
+import { VERBATIM, button, cancelButton, confirmAction, emailField, field, form, inputOf, openDialog, select,
   submit } from '../../../shared/forms.js';
 import { exactTime, sentence } from '../../../shared/format.js';
 import * as api from '../../api.js';
@@ -68,7 +68,7 @@ function openServerDialog({ SmtpUrl, From }, { notify, reload }) {
       placeholder: user && 'Unchanged',
     }),
     emailField('Sender', { name: 'from', required: true, value: From, placeholder: 'drive@example.org' }),
-  ], [button('Cancel', dialog.close), submit('Save')], async (values) => {
+  ], [cancelButton(dialog), submit('Save')], async (values) => {
     const userInfo = values.user && `${encodeURIComponent(values.user)}@`;
     await api.put('mail', {
       SmtpUrl: `${values.scheme}://${userInfo}${values.host.trim()}:${values.port}`,

@@ -1,6 +1,7 @@
 // Tokens for programs, and links for people.
 
-import { button, copyField, doneButton, field, form, openDialog, option, submit } from '../../../shared/forms.js';
+import { cancelButton, copyField, doneButton, field, form, openDialog, option,
+  submit } from '../../../shared/forms.js';
 import { offerUndo, undoIcon } from '../../../shared/rewind/offers.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
@@ -79,7 +80,7 @@ function create(reload) {
         role('writer', 'Token for public files',
           'Lets a program store and read where the public may not. It does not open this page.'),
         role('link', 'Sign-in link', 'Lets a person open this page once, within 24 hours.')),
-    ], [button('Cancel', dialog.close), submit('Create')], async (values) => {
+    ], [cancelButton(dialog), submit('Create')], async (values) => {
       const isLink = values.role === 'link';
       const answer = await api.post(isLink ? 'links' : 'tokens', {
         Name: values.name.trim(),

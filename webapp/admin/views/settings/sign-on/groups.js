@@ -1,6 +1,6 @@
 // Which group of the drive the members of a provider's group join.
 
-import { VERBATIM, button, field, form, nameField, openDialog, submit } from '../../../../shared/forms.js';
+import { VERBATIM, cancelButton, field, form, nameField, openDialog, submit } from '../../../../shared/forms.js';
 import * as api from '../../../api.js';
 import { el, table } from '../../../dom.js';
 
@@ -45,7 +45,7 @@ function choose({ Kind }, { Id, Name, Group }, { notify, reload }) {
       nameField('They join this group', { value: Group, required: false }),
       el('p', {}, 'A group that does not exist is created. One that exists opens its files to them at once. Leave the '
         + 'field empty to ignore the provider’s group.'),
-    ], [button('Cancel', dialog.close), submit('Save')], async ({ source = Name, name }) => {
+    ], [cancelButton(dialog), submit('Save')], async ({ source = Name, name }) => {
       await api.put(`providers/${Kind}/groups`, { Id, Name: source.trim(), Group: name || null });
       dialog.close();
       await reload();

@@ -1,6 +1,6 @@
 // The people of a provider: those who wait for a link to an account, and those who have one.
 
-import { button, confirmAction, field, form, openDialog, submit } from '../../../../shared/forms.js';
+import { cancelButton, confirmAction, field, form, openDialog, submit } from '../../../../shared/forms.js';
 import { faceTile } from '../../../../shared/icons.js';
 import { peoplePicker } from '../../../../shared/people-picker.js';
 import * as api from '../../../api.js';
@@ -63,7 +63,7 @@ function link({ Kind, Name }, person, { notify, reload }) {
       el('p', {}, 'This person gets all files of that account, and its app passwords and keys get the groups of this '
         + 'person. So make sure that both are the same person: an equal name or address is no proof. The account '
         + `signs in with ${Name} from now on: its password ends${Kind === 'oidc' ? ', unless it is your own' : ''}.`),
-    ], [button('Cancel', dialog.close), submit('Link')], async () => {
+    ], [cancelButton(dialog), submit('Link')], async () => {
       const isTypedOrPicked = !['', person.Namesake].includes(account.value());
       const Account = isTypedOrPicked ? (await account.chosen()).Name : account.value() || null;
       await api.post(`providers/${Kind}/link`, { Subject: person.Subject, Account });
