@@ -1,6 +1,7 @@
 // Asks whether a sync app or the command line may use the account. It polls until it is allowed.
 
 import { el } from '../shared/dom.js';
+import { ipAddress } from '../shared/format.js';
 import { form, submit } from '../shared/forms.js';
 import { drive, send } from '../shared/http.js';
 import { t } from '../shared/language.js';
@@ -69,7 +70,7 @@ export async function deviceConsent(session, kind, request) {
 function facts({ Account, DisplayName }, { Name, Client, IsSameClient }) {
   return el('dl', { class: 'asking' }, el('dt', {}, t('Device')), el('dd', {}, el('bdi', {}, Name)),
     el('dt', {}, t('IP address')),
-    el('dd', {}, Client.replace(/\/32$/, ''), IsSameClient && el('small', {}, t('Same as this browser'))),
+    el('dd', {}, ipAddress(Client), IsSameClient && el('small', {}, t('Same as this browser'))),
     el('dt', {}, t('Account')), el('dd', {}, DisplayName || Account));
 }
 

@@ -1,6 +1,7 @@
 // The dialog that says who did what with a file or in a folder, and when.
 
 import { displayName, recipientIn } from '../shared/display-names.js';
+import { logRows } from '../shared/paging.js';
 import { isFolder, nameOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { exactTime } from '../shared/format.js';
@@ -15,8 +16,6 @@ import { activity } from './api.js';
 import { plainPath } from './encrypted.js';
 import { undoHere } from './rewind/undo.js';
 
-const ROWS = 50;
-const MOST_REQUESTS = 10; // for one click; an answer may have no row, and only say where the search goes on
 const OTHER_SPACE = 'another space'; // the detail of a move from or to one
 const LIFECYCLE = 'lifecycle rule'; // the actor that deletes what has expired; its detail is "rule ID"
 
@@ -95,13 +94,7 @@ export function openActivity(item) {
 
 /** Returns {changes, next}. A change has the places `to` and `from` with plain paths; null if they are not shown. */
 async function findChanges(item, after) {
-  const rows = [];
-  let next = after;
-  for (let request = 0; request < MOST_REQUESTS && rows.length < ROWS && (next || request === 0); request++) {
-    const page = await activity(item, { limit: ROWS, ...next && { after: next } });
-    rows.push(...page.Entries);
-    next = page.Next;
-  }
+  const { rows, next } = await logRows((query) => activity(item, query), after);
   const place = async (path) => (path === null
     ? null
     : { Space: item.Space, Path: await plainPath(item.Space, path) });

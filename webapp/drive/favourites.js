@@ -2,6 +2,7 @@
 
 import { drive, send } from '../shared/http.js';
 import { t } from '../shared/language.js';
+import { allEntries } from '../shared/paging.js';
 import { account, locationOf } from './account.js';
 import { itemsOfSpaces } from './api.js';
 
@@ -13,12 +14,7 @@ export const setFavourite = (item, isMarked) => send(isMarked ? 'PUT' : 'DELETE'
 
 /** Loads the view of all favourites. */
 export async function favourites(accountLoaded) {
-  const entries = [];
-  for (let after = '0'; after !== null;) {
-    const page = await send('GET', drive(`favourites?after=${after}`));
-    entries.push(...page.Entries);
-    after = page.Next;
-  }
+  const entries = await allEntries('favourites');
   await accountLoaded;
   return {
     title: t('Favourites'),

@@ -1,5 +1,6 @@
 // The Files page. It shows the view that the address names, and loads it again after each change, here or elsewhere.
 
+import { pause } from '../shared/poll.js';
 import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { sentence } from '../shared/format.js';
@@ -190,9 +191,7 @@ async function showStored(file) {
   while (justStored.size > 0 && !isReloading) {
     isReloading = true;
     await load();
-    await new Promise((resolve) => {
-      setTimeout(resolve, RELOAD_PAUSE);
-    });
+    await pause(RELOAD_PAUSE);
     isReloading = false;
   }
 }

@@ -1,6 +1,7 @@
 // The queue of uploads. An item is {file, name, space, path, batch, questions, upload, size, sent, state, waiting,
 // note, failure}; its state is queued, busy, asking, done, skipped or failed.
 
+import { pause } from '../shared/poll.js';
 import { urlOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
 import { sendBatch, takeBatch } from '../shared/transfer/batch.js';
@@ -207,9 +208,7 @@ async function reloadKeys(onWait, attempt = 1) {
     }
     const delay = retryDelay(attempt);
     onWait({ reason: t('The server is not available.'), until: Date.now() + delay });
-    await new Promise((resolve) => {
-      setTimeout(resolve, delay);
-    });
+    await pause(delay);
     await reloadKeys(onWait, attempt + 1);
   }
 }

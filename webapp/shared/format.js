@@ -131,6 +131,12 @@ export function until(at) {
 }
 
 /**
+ * Formats the client "192.0.2.7/32" as "192.0.2.7". An IPv6 network keeps its length.
+ * @param {string} client
+ */
+export const ipAddress = (client) => client.replace(/\/32$/, '');
+
+/**
  * Capitalizes a server message and ends it with a full stop.
  * @param {string} text
  */

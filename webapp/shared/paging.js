@@ -2,6 +2,9 @@
 
 import { drive, send } from './http.js';
 
+const LOG_ROWS = 50;
+const MOST_LOG_REQUESTS = 10; // for one click; an answer may have no row, and only say where the search goes on
+
 /**
  * Returns the entries of all pages of a route below /api/drive/. Parameters without a value are not sent.
  * @param {string} route
@@ -18,6 +21,22 @@ export async function allEntries(route, parameters = {}) {
     after = page.Next;
   } while (after !== null);
   return entries;
+}
+
+/**
+ * Returns the next rows of a log, and the `after` of the older ones, which is null at the end.
+ * @param {(query: Record<string, string>) => Promise<{Entries: any[], Next: string | null}>} loadPage
+ * @param {string | null} after
+ */
+export async function logRows(loadPage, after) {
+  const rows = [];
+  let next = after;
+  for (let request = 0; request < MOST_LOG_REQUESTS && rows.length < LOG_ROWS && (next || request === 0); request++) {
+    const page = await loadPage({ limit: String(LOG_ROWS), ...next && { after: next } });
+    rows.push(...page.Entries);
+    next = page.Next;
+  }
+  return { rows, next };
 }
 
 /**

@@ -30,3 +30,13 @@ export function poll(step, interval, onEnd) {
     clearTimeout(timer);
   };
 }
+
+/**
+ * Resolves after `ms`.
+ * @param {number} ms
+ * @returns {Promise<void>}
+ */
+export const pause = (ms) =>
+  new Promise((resolve) => {
+    setTimeout(resolve, ms);
+  });

@@ -3,7 +3,7 @@
 import { readerName } from './devices.js';
 import { placeOf } from './display-names.js';
 import { el } from './dom.js';
-import { dayAndTime } from './format.js';
+import { dayAndTime, ipAddress } from './format.js';
 import { button, doneButton, errorLine, iconButton, openDialog } from './forms.js';
 import { drive, send } from './http.js';
 import { fileTile, iconTile } from './icons.js';
@@ -53,7 +53,7 @@ function readRow({ At, Space, Path, Client }) {
     about: rich('In {folder} · {time} · from {address}', {
       folder: el('bdi', {}, names.join('/')),
       time: dayAndTime(At),
-      address: Client.replace(/\/32$/, ''),
+      address: ipAddress(Client),
     }),
   });
 }

@@ -3,6 +3,7 @@
 
 import { drive, withMessages, send, useCsrf } from './http.js';
 import { chooseLanguage, chosenLanguage, language, t } from './language.js';
+import { pause } from './poll.js';
 
 const UNKNOWN = { Name: null, Account: null, PublicAccess: 'write' };
 const TIMEOUT = 10_000; // ms after which a page works without knowing the session
@@ -88,9 +89,7 @@ export async function signOut() {
 
 /** Loads the session and shows it in the link #account. Never fails: objects work without the directory. */
 export async function showSession() {
-  const late = new Promise((resolve) => {
-    setTimeout(resolve, TIMEOUT, UNKNOWN);
-  });
+  const late = pause(TIMEOUT).then(() => UNKNOWN);
   const session = await Promise.race([loadSession().catch(() => UNKNOWN), late]);
   const link = /** @type {HTMLAnchorElement} */ (document.getElementById('account'));
   link.textContent = session.Account ? t('My files') : t('Sign in');

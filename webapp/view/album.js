@@ -5,6 +5,7 @@ import { bytes } from '../shared/format.js';
 import { t } from '../shared/language.js';
 import { NotFound, address, describe } from '../shared/object.js';
 import { Row } from '../shared/transfer/row.js';
+import { pause } from '../shared/poll.js';
 import { openViewer } from '../shared/viewer.js';
 
 const DOWNLOAD_PAUSE_MS = 300; // browsers drop downloads that start too close together
@@ -35,7 +36,7 @@ export const fileOf = ({ name, size, type, encoding, url }) => ({
 export async function downloadAll(list) {
   for (const link of list.querySelectorAll('a[download]')) {
     link.click();
-    await new Promise((resolve) => setTimeout(resolve, DOWNLOAD_PAUSE_MS));
+    await pause(DOWNLOAD_PAUSE_MS);
   }
 }
 

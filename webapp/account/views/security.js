@@ -10,7 +10,7 @@ import { t } from '../../shared/language.js';
 import { head, row, section, sectionHead } from '../../shared/parts.js';
 import { offerUndo, undoIcon } from '../../shared/rewind/offers.js';
 import { LOCKED_OUT, signIn } from '../../shared/session.js';
-import { date } from '../../shared/format.js';
+import { date, ipAddress } from '../../shared/format.js';
 import { loadSignOn } from '../../shared/sign-on.js';
 import { emailSection } from '../email.js';
 import { factorSection } from '../second-factor.js';
@@ -80,7 +80,7 @@ function sessionRow({ Id, Client, UserAgent, CreatedAt, UsedAt, IsCurrent }, rel
   return row({
     tile: iconTile('screen'),
     name: [name, ' ', IsCurrent && el('span', { class: 'badge good' }, t('This browser'))],
-    about: [Client.replace(/\/32$/, ''), t('since {date}', { date: date(CreatedAt) }), usedText(UsedAt ?? CreatedAt)]
+    about: [ipAddress(Client), t('since {date}', { date: date(CreatedAt) }), usedText(UsedAt ?? CreatedAt)]
       .join(' · '),
   }, undoIcon(Id, name), !IsCurrent && button(t('Sign out'), end, '', name));
 }

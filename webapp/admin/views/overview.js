@@ -5,7 +5,7 @@ import * as api from '../api.js';
 import { isStorageServer, lacksDirectory, withCommands } from '../directory.js';
 import { el } from '../dom.js';
 import { morphChildren } from '../morph.js';
-import { poll } from '../../shared/poll.js';
+import { pause, poll } from '../../shared/poll.js';
 import { ago, bytes, plural } from '../format.js';
 import { recentFailover } from './servers/directory.js';
 import { fetchServers } from './servers/members.js';
@@ -90,10 +90,7 @@ export const overview = {
       ]);
     };
     const loads = Object.fromEntries(names.map((name) => [name, load(name)]));
-    const patience = new Promise((resolve) => {
-      setTimeout(resolve, PATIENCE);
-    });
-    await Promise.all([loads.here, Promise.race([Promise.all(Object.values(loads)), patience])]);
+    await Promise.all([loads.here, Promise.race([Promise.all(Object.values(loads)), pause(PATIENCE)])]);
     draw();
     const stops = names.map(async (name) => {
       await loads[name];

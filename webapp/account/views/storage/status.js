@@ -7,13 +7,13 @@ import { button } from '../../../shared/forms.js';
 import { drive, send } from '../../../shared/http.js';
 import { t } from '../../../shared/language.js';
 import { sectionHead } from '../../../shared/parts.js';
+import { poll } from '../../../shared/poll.js';
 import { addStore } from './add-store.js';
 import { choosePolicy } from './policy.js';
 import { storeList } from './stores.js';
 import { summaryOf } from './summary.js';
 
 const INTERVAL = 3_000; // ms
-const PAUSE_FACTOR = 10; // an answer that takes one second is followed by a pause of ten
 const STATES = {
   safe: ['good', t('Safe')],
   unknown: ['', t('Not checked yet')],
@@ -94,25 +94,18 @@ async function live(url, kind, draw) {
   let shown = null;
   const refresh = async () => {
     const answer = await send('GET', url);
-    stale.textContent = '';
     if (JSON.stringify(answer) !== shown) {
       shown = JSON.stringify(answer);
       redraw(content, draw(answer, refresh));
     }
   };
-  const poll = async () => {
-    const startedAt = performance.now();
-    if (element.isConnected && !document.hidden) {
-      await refresh().catch((failure) => {
-        stale.textContent = `${t('This may be out of date.')} ${sentence(failure.message)}`;
-      });
-    }
-    if (element.isConnected) {
-      setTimeout(poll, Math.max(INTERVAL, PAUSE_FACTOR * (performance.now() - startedAt)));
-    }
-  };
   await refresh();
-  setTimeout(poll, INTERVAL);
+  const stop = poll(refresh, INTERVAL, (failure) => {
+    stale.textContent = failure && `${t('This may be out of date.')} ${sentence(failure.message)}`;
+    if (!element.isConnected) {
+      stop();
+    }
+  });
   return element;
 }
 

@@ -1,6 +1,7 @@
 // The audit log: what administrators did, and what happened to accounts.
 
 import { displayName } from '../../../shared/display-names.js';
+import { ipAddress } from '../../../shared/format.js';
 import * as api from '../../api.js';
 import { card, el, intro, table } from '../../dom.js';
 import { loggedAt } from '../../format.js';
@@ -19,7 +20,7 @@ export const administration = {
         table('Audit log', [
           { title: 'When', kind: 'nowrap', cell: (row) => loggedAt(row.At) },
           { title: 'Who', cell: (row) => displayName(row.Actor) },
-          { title: 'From', kind: 'mono', cell: (row) => row.Client?.replace(/\/32$/, '') ?? 'this machine' },
+          { title: 'From', kind: 'mono', cell: (row) => (row.Client ? ipAddress(row.Client) : 'this machine') },
           { title: 'Action', cell: (row) => row.Action },
           { title: 'Subject', kind: 'mono', cell: (row) => row.Subject },
           { title: 'Server', has: (row) => row.Server, cell: (row) => host(row.Server) },

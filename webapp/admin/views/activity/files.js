@@ -1,6 +1,7 @@
 // Searches and exports the log of changes: who did what with which file, and when.
 
 import { displayName, isShareChange, placeOf, recipientIn } from '../../../shared/display-names.js';
+import { ipAddress } from '../../../shared/format.js';
 import { actorName } from '../../../shared/rewind/actor.js';
 import { sourceOf, undoSinceButton } from '../../../shared/rewind/offers.js';
 import { el, intro } from '../../dom.js';
@@ -55,7 +56,7 @@ const COLUMNS = [
     title: 'Who',
     cell: (row) => [
       actorOf(row),
-      el('p', { class: 'hint' }, [sourceOf(row), row.Client.replace(/\/32$/, '')].filter(Boolean).join(' · ')),
+      el('p', { class: 'hint' }, [sourceOf(row), ipAddress(row.Client)].filter(Boolean).join(' · ')),
     ],
   },
   {

@@ -3,11 +3,9 @@
 import { shortName } from '../../../shared/display-names.js';
 import * as api from '../../api.js';
 import { valuesOf } from '../../../shared/forms.js';
+import { logRows } from '../../../shared/paging.js';
 import { peoplePicker } from '../../../shared/people-picker.js';
 import { card, el, table } from '../../dom.js';
-
-const ROWS = 50;
-const MOST_REQUESTS = 10; // for one click; an answer may have no row, and only say where the search goes on
 
 /**
  * Returns the card once the newest rows are in it. `route` is the log's route below /api/admin/, `fields` are further
@@ -38,7 +36,8 @@ export async function logCard({ route, caption, columns, fields = [], fixed = {}
 
   async function search(filter, earlier, after = null) {
     const number = ++latest;
-    const { rows, next } = await findRows(route, filter, after);
+    const loadPage = (page) => api.get(`${route}?${new URLSearchParams({ ...filter, ...page })}`);
+    const { rows, next } = await logRows(loadPage, after);
     const all = [...earlier, ...rows];
     if (number === latest) {
       results.replaceChildren(table(caption, columns, all, next ? 'Nothing matches so far.' : 'Nothing matches.'),
@@ -72,15 +71,4 @@ function filterOf(form, space, actor) {
       until: to && start(to, 1),
     }).filter(([, value]) => value),
   );
-}
-
-async function findRows(route, filter, after) {
-  const rows = [];
-  let next = after;
-  for (let request = 0; request < MOST_REQUESTS && rows.length < ROWS && (next || request === 0); request++) {
-    const page = await api.get(`${route}?${new URLSearchParams({ ...filter, limit: ROWS, after: next ?? '' })}`);
-    rows.push(...page.Entries);
-    next = page.Next;
-  }
-  return { rows, next };
 }

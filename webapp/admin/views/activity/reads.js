@@ -2,6 +2,7 @@
 
 import { readerName } from '../../../shared/devices.js';
 import { displayName, placeOf } from '../../../shared/display-names.js';
+import { ipAddress } from '../../../shared/format.js';
 import { iconButton } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { el, intro } from '../../dom.js';
@@ -19,7 +20,7 @@ const COLUMNS = [
     title: 'Who',
     cell: (row) => [
       row.LinkId ? el('a', { href: readsOf('link', row.LinkId) }, 'A link') : displayName(row.Actor),
-      el('p', { class: 'hint' }, row.Client.replace(/\/32$/, '')),
+      el('p', { class: 'hint' }, ipAddress(row.Client)),
     ],
   },
   {

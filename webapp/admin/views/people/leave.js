@@ -4,6 +4,7 @@ import { VERBATIM, button, cancelButton, field, form, inputOf, openDialog, optio
   submit } from '../../../shared/forms.js';
 import { linkList, linksOf } from '../../../shared/hand-over.js';
 import { peoplePicker } from '../../../shared/people-picker.js';
+import { pause } from '../../../shared/poll.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
 import { bytes, plural } from '../../format.js';
@@ -56,9 +57,7 @@ export async function leave(person, { reload, notify }) {
     while (!(await api.post(url, request)).IsDeleted && values.files === 'delete' && fields.isConnected) {
       request.Links = []; // they have their new owner
       progress.hidden = false;
-      await new Promise((resolve) => {
-        setTimeout(resolve, PAUSE);
-      });
+      await pause(PAUSE);
     }
     const isFinished = fields.isConnected;
     dialog.close();

@@ -3,6 +3,7 @@
 import { exactTime, sentence } from '../../../shared/format.js';
 import { VERBATIM, button, cancelButton, confirmAction, form, openDialog, submit } from '../../../shared/forms.js';
 import { helpLink } from '../../../shared/help.js';
+import { pause } from '../../../shared/poll.js';
 import * as api from '../../api.js';
 import { card, el, facts, intro } from '../../dom.js';
 import { count } from '../../format.js';
@@ -99,9 +100,7 @@ function result(run) {
 async function compare(last) {
   await api.post('jobs/ldap/run');
   for (let polls = 0; polls < MAX_POLLS; polls++) {
-    await new Promise((resolve) => {
-      setTimeout(resolve, POLL);
-    });
+    await pause(POLL);
     if ((await api.get('ldap')).LastRun?.At !== last?.At) {
       return true;
     }
