@@ -109,3 +109,6 @@ export function foldersAbove(item) {
 export const locationOf = (item) =>
   [...isReceived(item) ? [t('Shared with me')] : [], ...foldersAbove(item).map(titleOf)]
     .join(' › ');
+
+/** The column of a view whose items are in several folders. */
+export const LOCATION = { title: t('Location'), text: locationOf };

@@ -2,9 +2,8 @@
 
 import { isFolder } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
-import { sentence } from '../shared/format.js';
 import { t } from '../shared/language.js';
-import { toast } from '../shared/toast.js';
+import { toastFailure } from '../shared/toast.js';
 import { foldersAbove, isSame, may, mayMove, mayPurge, mayRewind, mayShare, quoted } from './account.js';
 import { openActivity } from './activity.js';
 import { hashInParent, parentOf, trashHash } from './address.js';
@@ -140,6 +139,6 @@ async function download(items) {
   try {
     el('a', { href: await downloadUrl(items), download: true }).click();
   } catch (failure) {
-    toast(`${t('The download could not be started.')} ${sentence(failure.message)}`, { stays: true });
+    toastFailure(failure, t('The download could not be started.'));
   }
 }

@@ -36,6 +36,15 @@ export function folderOfHash(hash) {
   return match && { Space: decode(match[1]), Path: decode(match[2]) };
 }
 
+/**
+ * @param {string} text such as "mara/Photos/"
+ * @returns {Place}
+ */
+export function parsePlace(text) {
+  const [Space, ...names] = text.split('/');
+  return { Space, Path: names.join('/') };
+}
+
 /** @param {{Space: string, Group?: string}} trash */
 export const trashHash = ({ Space, Group }) => `#trash/${encodePath(Space)}${Group ? `/${Group}` : ''}`;
 

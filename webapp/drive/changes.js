@@ -8,7 +8,7 @@ import { helpFor } from '../shared/help.js';
 import { t } from '../shared/language.js';
 import { numbered } from '../shared/names.js';
 import { poll } from '../shared/poll.js';
-import { toast } from '../shared/toast.js';
+import { toast, toastFailure } from '../shared/toast.js';
 import { account, isReceived, isSame, quoted } from './account.js';
 import { keyInParent, parentOf } from './address.js';
 import * as api from './api.js';
@@ -17,6 +17,7 @@ import { declineMount, placeMount } from './mounts.js';
 import { moveWarning, publicWarning } from './move-warning.js';
 import { askName, askNewFolder } from './name-dialog.js';
 import { pickFolder } from './picker.js';
+import { reloadView } from './reload.js';
 import { countOf, itemOf, itemsOf } from './trash-groups.js';
 
 const MOST_COPIES = 100; // numbered names that a copy or a restore tries
@@ -95,8 +96,7 @@ const numberedName = (item, number) => (isFolder(item) ? `${item.Name} (${number
 const into = (folder, item, name = item.Name) => api.childOf(folder, name, isFolder(item));
 
 /** Makes the page load its view again. The item `focus` then gets the focus. */
-export const announceChange = (focus) =>
-  dispatchEvent(new CustomEvent('fileschange', { detail: focus && keyInParent(focus) }));
+export const announceChange = (focus) => reloadView(focus && keyInParent(focus));
 
 export async function createFolder(parent) {
   announceChange(await askNewFolder(parent));
@@ -256,7 +256,7 @@ export async function deleteForever(rows) {
     && t('This deletes files of {owners}, which other people use too.', {
       owners: list(shared.map((Space) => quoted({ Space, Path: '' }))),
     });
-  const items = await itemsOf(rows).catch(showFailure);
+  const items = await itemsOf(rows).catch(toastFailure);
   if (items) {
     confirmPurge(t('Delete {items} forever?', { items: describe(items) }), warning, items);
   }
@@ -264,7 +264,7 @@ export async function deleteForever(rows) {
 
 /** Empties the trash of one space, and never that of another. */
 export async function emptyTrash(Space) {
-  const entries = await api.listTrash(Space).then((all) => all.entries.map(itemOf), showFailure);
+  const entries = await api.listTrash(Space).then((all) => all.entries.map(itemOf), toastFailure);
   if (entries) {
     const values = { count: entries.length, owner: quoted({ Space, Path: '' }) };
     const text = Space === account.name
@@ -285,10 +285,6 @@ export async function emptyTrash(Space) {
 const confirmPurge = (title, text, items) =>
   confirmChange(title, [text, t('You cannot undo this.')].filter(Boolean).join(' '), t('Delete forever'),
     () => changeEach(items, api.deleteForever, OUTCOMES.purged));
-
-function showFailure(failure) {
-  toast(sentence(failure.message), { stays: true });
-}
 
 /** Closes the confirmation dialog at once, so that it does not cover the progress of the change. */
 function confirmChange(title, text, label, change) {

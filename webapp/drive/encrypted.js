@@ -3,11 +3,11 @@
 
 import { urlOf } from '../shared/shares.js';
 import { el } from '../shared/dom.js';
-import { bytes, sentence } from '../shared/format.js';
+import { bytes } from '../shared/format.js';
 import { exchange } from '../shared/http.js';
 import { t } from '../shared/language.js';
 import { temporaryUrl } from '../shared/preview/source.js';
-import { toast } from '../shared/toast.js';
+import { toast, toastFailure } from '../shared/toast.js';
 import { decrypt, encryptForUpload, plainSize } from './crypto/content.js';
 import { isEncrypted, keyOf } from './crypto/keyring.js';
 
@@ -98,9 +98,7 @@ export async function saveDecrypted(file, version) {
       toast(t('“{name}” is decrypted.', { name: file.Name }));
     }
   } catch (failure) {
-    toast([t('“{name}” could not be downloaded.', { name: file.Name }), sentence(failure.message)].join(' '), {
-      stays: true,
-    });
+    toastFailure(failure, t('“{name}” could not be downloaded.', { name: file.Name }));
   }
 }
 

@@ -3,7 +3,7 @@
 import { drive, send } from '../shared/http.js';
 import { t } from '../shared/language.js';
 import { allEntries } from '../shared/paging.js';
-import { account, locationOf } from './account.js';
+import { LOCATION, account } from './account.js';
 import { itemsOfSpaces } from './api.js';
 
 export const isFavourite = (item) => account.favouriteIds.has(item.Id);
@@ -18,7 +18,7 @@ export async function favourites(accountLoaded) {
   await accountLoaded;
   return {
     title: t('Favourites'),
-    column: { title: t('Location'), text: locationOf },
+    column: LOCATION,
     ...await itemsOfSpaces(entries),
     empty: ['star', t('You have no favourites yet'), t('Choose “Add to favourites” in the menu of a file or folder.')],
   };

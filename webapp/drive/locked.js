@@ -2,15 +2,15 @@
 
 import { displayName } from '../shared/display-names.js';
 import { el } from '../shared/dom.js';
-import { sentence } from '../shared/format.js';
 import { button, confirmAction } from '../shared/forms.js';
 import { t } from '../shared/language.js';
-import { toast } from '../shared/toast.js';
+import { toastFailure } from '../shared/toast.js';
 import { account, titleOf } from './account.js';
+import { reloadView } from './reload.js';
 import { askForFirstPassword, askToAccept, askToEncrypt, askToUnlock, code, showKeys } from './crypto/dialogs.js';
 import { forget, offerOf, ownFingerprint, stateOf } from './crypto/keyring.js';
 
-const reload = () => dispatchEvent(new CustomEvent('fileschange'));
+const reload = () => reloadView(); // the result of a step is no key
 const step = (label, act) => button(label, () => Promise.resolve(act()).then(reload), 'primary');
 
 /** For each state of a space: the heading, the text, and the next step. */
@@ -80,7 +80,7 @@ export const encrypt = (folder) => askToEncrypt(folder.Space, titleOf(folder), a
 
 export const openKeys = (folder, isEmpty) =>
   showKeys(folder.Space, isEmpty)
-    .then(reload, (failure) => toast(sentence(failure.message), { stays: true }));
+    .then(reload, toastFailure);
 
 const withFingerprint = async (next) =>
   el('div', { class: 'key-part' }, code(await ownFingerprint()), el('div', {}, next));

@@ -4,7 +4,7 @@ import { lockText } from '../shared/file-lock.js';
 import { dayAndTime, sentence } from '../shared/format.js';
 import { confirmAction } from '../shared/forms.js';
 import { t } from '../shared/language.js';
-import { toast } from '../shared/toast.js';
+import { toast, toastFailure } from '../shared/toast.js';
 import { may } from './account.js';
 import * as api from './api.js';
 import { announceChange } from './changes.js';
@@ -65,5 +65,5 @@ async function unlock(file) {
 }
 
 function report(file, change) {
-  change.catch((failure) => toast(sentence(failure.message), { stays: true })).then(() => announceChange(file));
+  change.catch(toastFailure).then(() => announceChange(file));
 }

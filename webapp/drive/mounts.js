@@ -3,19 +3,13 @@
 
 import { drive, encodePath, send } from '../shared/http.js';
 import { t } from '../shared/language.js';
-import { folderHash } from './address.js';
+import { folderHash, parsePlace } from './address.js';
 
 const NOTES = {
   declined: t('Removed from your files'),
   ended: t('No longer shared with you'),
   restricted: t('Restricted'),
 };
-
-/** @param {string} text such as "mara/Photos/" */
-function placeOf(text) {
-  const [Space, ...names] = text.split('/');
-  return { Space, Path: names.join('/') };
-}
 
 /** Resolves with an item for each mount of the account and of its groups. */
 export async function loadMounts() {
@@ -26,7 +20,7 @@ export async function loadMounts() {
     after = page.Next;
   }
   return mounts.map((mount) => {
-    const { Space, Path } = placeOf(mount.Folder);
+    const { Space, Path } = parsePlace(mount.Folder);
     const key = mount.Target?.endsWith('/') === false ? mount.Name : `${mount.Name}/`;
     return {
       key,
@@ -46,7 +40,7 @@ export const isDeclined = ({ mount }) => mount.State === 'declined';
 /** The address that opens a mount; false if there is none. A shared file opens among the shares. */
 export function mountHash({ mount: { Target, State } }) {
   if (Target?.endsWith('/')) {
-    return folderHash(placeOf(Target));
+    return folderHash(parsePlace(Target));
   }
   return State === 'shown' && `#received?open=${encodePath(Target)}`;
 }

@@ -6,7 +6,7 @@ import { isInTheWay, lockText } from '../shared/file-lock.js';
 import { dayAndTime, sentence } from '../shared/format.js';
 import { button, cancelButton, copyField, doneButton, form, openDialog, submit } from '../shared/forms.js';
 import { t } from '../shared/language.js';
-import { toast } from '../shared/toast.js';
+import { toast, toastFailure } from '../shared/toast.js';
 import { may } from './account.js';
 import { info, programAddress } from './api.js';
 import { isEncrypted } from './crypto/keyring.js';
@@ -36,11 +36,7 @@ export const programActions = (file) =>
       isMenuOnly: true,
       run: () =>
         open(file, program)
-          .catch((failure) =>
-            toast(`${t('“{name}” could not be opened.', { name: file.Name })} ${sentence(failure.message)}`, {
-              stays: true,
-            })
-          ),
+          .catch((failure) => toastFailure(failure, t('“{name}” could not be opened.', { name: file.Name }))),
     }));
 
 async function open(file, program) {

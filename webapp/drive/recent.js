@@ -2,7 +2,7 @@
 
 import { drive, send } from '../shared/http.js';
 import { t } from '../shared/language.js';
-import { account, locationOf } from './account.js';
+import { LOCATION, account } from './account.js';
 import { cursorOf, itemsOfSpaces } from './api.js';
 
 const MOST_FOLLOWED = 5; // spaces; each costs a request every few seconds
@@ -20,7 +20,7 @@ export async function recent(accountLoaded) {
   const { Entries } = await send('GET', drive('recent'));
   return {
     title: t('Recent'),
-    column: { title: t('Location'), text: locationOf },
+    column: LOCATION,
     isOrdered: true,
     ...await itemsOfSpaces(Entries),
     isStale,

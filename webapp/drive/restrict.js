@@ -2,14 +2,14 @@
 
 import { displayName } from '../shared/display-names.js';
 import { el } from '../shared/dom.js';
-import { compareNames, sentence } from '../shared/format.js';
+import { compareNames } from '../shared/format.js';
 import { cancelButton, form, iconButton, openDialog, submit } from '../shared/forms.js';
 import { drive, send } from '../shared/http.js';
 import { t } from '../shared/language.js';
 import { peoplePicker } from '../shared/people-picker.js';
 import { ROLES } from '../shared/roles.js';
 import { isFolder } from '../shared/shares.js';
-import { toast } from '../shared/toast.js';
+import { toastFailure } from '../shared/toast.js';
 import { account, isManager, mayRewind, titleOf } from './account.js';
 import { fileUrl } from './api.js';
 import { announceChange } from './changes.js';
@@ -41,7 +41,7 @@ export async function restrict(folder) {
     ]);
     askWhoKeeps(folder, members.toSorted((one, other) => compareNames(one.DisplayName, other.DisplayName)), memberRow);
   } catch (failure) {
-    toast(sentence(failure.message), { stays: true });
+    toastFailure(failure);
   }
 }
 

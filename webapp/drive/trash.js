@@ -13,6 +13,7 @@ import { isReadable } from './crypto/keyring.js';
 import { decryptEntries } from './encrypted.js';
 import { lockedView } from './locked.js';
 import { followSpaces } from './recent.js';
+import { reloadView } from './reload.js';
 import { grouped, itemOf, rowOf } from './trash-groups.js';
 
 const USUAL_DAYS = 30; // for a space whose settings the account does not get
@@ -46,7 +47,7 @@ async function wholeTrash() {
   );
   const showMore = () => {
     pageCount++;
-    dispatchEvent(new CustomEvent('fileschange', { detail: items.at(-1)?.key }));
+    reloadView(items.at(-1)?.key);
   };
   return {
     space: account.name,

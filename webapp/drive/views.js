@@ -8,7 +8,7 @@ import { list } from '../shared/format.js';
 import { takeOverButton } from '../shared/hand-over.js';
 import { HttpError } from '../shared/http.js';
 import { t } from '../shared/language.js';
-import { PUBLIC, account, contains, isReceived, isSame, isViewer, locationOf, may, titleOf,
+import { LOCATION, PUBLIC, account, contains, isReceived, isSame, isViewer, may, titleOf,
   topFolders } from './account.js';
 import { parentOf } from './address.js';
 import { aboutUnreadable, info, listFolder } from './api.js';
@@ -19,7 +19,6 @@ import { isDeclined } from './mounts.js';
 import { recent } from './recent.js';
 import { search } from './search/results.js';
 
-const LOCATION = { title: t('Location'), text: locationOf };
 const SHARED_WITH = {
   title: t('Shared with'),
   text: (item) => {

@@ -1,6 +1,7 @@
 // Says what has just happened, in the element #toast.
 
 import { el } from './dom.js';
+import { sentence } from './format.js';
 import { button, iconButton } from './forms.js';
 import { t } from './language.js';
 
@@ -22,6 +23,15 @@ export function toast(text, { undo = null, extra = null, stays = false } = {}) {
       iconButton('remove', t('Close'), t('message'), hide)),
   );
   timer = stays ? null : setTimeout(hideUnlessInUse, SHOWN);
+}
+
+/**
+ * Says why something has failed, after the sentence `outcome` if there is one. The message stays.
+ * @param {Error} failure
+ * @param {string} [outcome]
+ */
+export function toastFailure(failure, outcome) {
+  toast([outcome, sentence(failure.message)].filter(Boolean).join(' '), { stays: true });
 }
 
 /** Undoes the action whose message is shown, if that is possible. */

@@ -70,7 +70,7 @@ class Entries {
 }
 
 /** One file of a manifest: its chunks by order from 0. */
-export class Manifest {
+class Manifest {
   #entries;
   #entryOf;
 

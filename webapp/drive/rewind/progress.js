@@ -1,16 +1,17 @@
 // The notice above the list that shows a running rewind, and then its result. It returns after a reload of the page.
 
 import { el } from '../../shared/dom.js';
-import { dayAndTime, sentence } from '../../shared/format.js';
+import { dayAndTime } from '../../shared/format.js';
 import { button, iconButton } from '../../shared/forms.js';
 import { t } from '../../shared/language.js';
+import { toastFailure } from '../../shared/toast.js';
 import { followRewind, lastRewind, rewindNotice, skippedLine } from '../../shared/rewind/progress.js';
-import { toast } from '../../shared/toast.js';
 import { account, titleOf } from '../account.js';
 import { currentAddress, folderHash } from '../address.js';
 import { nearestFolder, rewind } from '../api.js';
 import { isReadable } from '../crypto/keyring.js';
 import { plainPath } from '../encrypted.js';
+import { reloadView } from '../reload.js';
 
 const notice = document.getElementById('rewind');
 const storageKey = () => `rewind of ${account.name}`; // names the space
@@ -47,7 +48,7 @@ export async function showRewind(Space, first, { isUndo = false, startedOn = nul
     if (startedOn === currentAddress().hash) {
       location.assign(folderHash(await nearestFolder(folder)));
     }
-    dispatchEvent(new CustomEvent('fileschange'));
+    reloadView();
     showResult(Space, status, done, isUndo);
   });
 }
@@ -73,10 +74,7 @@ function showResult(Space, status, text, isUndo) {
   const undo = async ({ currentTarget }) => {
     currentTarget.disabled = true;
     await startRewind({ Space, Path }, { rewind: UndoTo, ...By && { by: Id } }, true).catch((failure) =>
-      toast(
-        [t('The rewind could not be undone.'), sentence(failure.message)].join(' '),
-        { stays: true },
-      )
+      toastFailure(failure, t('The rewind could not be undone.'))
     );
     currentTarget.disabled = false;
   };

@@ -4,11 +4,12 @@
 import { openUndo } from '../../shared/rewind/undo.js';
 import { isReadable } from '../crypto/keyring.js';
 import { plainPath } from '../encrypted.js';
+import { reloadView } from '../reload.js';
 
 /** Like `openUndo`. */
 export async function undoHere(request) {
   await openUndo({ ...request, decrypter: (Space) => isReadable(Space) && ((path) => plainPath(Space, path)) });
-  dispatchEvent(new CustomEvent('fileschange'));
+  reloadView();
 }
 
 /** If the address asks for an undo, replaces it by `hash`, and returns the argument for `undoHere`; else null. */

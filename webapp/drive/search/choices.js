@@ -5,6 +5,7 @@ import { compareNames } from '../../shared/format.js';
 import { t } from '../../shared/language.js';
 import { isFolder } from '../../shared/shares.js';
 import { account, foldersAbove, may, titleOf, topFolders } from '../account.js';
+import { parsePlace } from '../address.js';
 import { isEncrypted } from '../crypto/keyring.js';
 
 const DAY = 86_400_000; // ms
@@ -45,8 +46,7 @@ export const parametersOf = (query) =>
     .map(({ name, choices }) => choices(query[name]).find(({ value }) => value === query[name])?.parameters));
 
 function folders(chosen, lastFolder) {
-  const [Space, ...names] = chosen?.split('/') ?? [];
-  const near = [lastFolder, Space && { Space, Path: names.join('/') }].filter(Boolean)
+  const near = [lastFolder, chosen && parsePlace(chosen)].filter(Boolean)
     .flatMap((folder) => [...foldersAbove(folder), folder]);
   const received = account.received.filter((share) => isFolder(share) && may('see', share));
   const byPath = new Map([...near, ...topFolders(), ...received].filter((folder) => !isEncrypted(folder))

@@ -5,8 +5,9 @@ import { sentence } from '../../shared/format.js';
 import { button } from '../../shared/forms.js';
 import { drive, send } from '../../shared/http.js';
 import { t } from '../../shared/language.js';
-import { locationOf, topFolders } from '../account.js';
+import { LOCATION, topFolders } from '../account.js';
 import { rememberId } from '../api.js';
+import { reloadView } from '../reload.js';
 import { isEncrypted } from '../crypto/keyring.js';
 import { parametersOf } from './choices.js';
 import { currentQuery, hasFilters, queryHash } from './query.js';
@@ -23,7 +24,7 @@ export async function search(accountLoaded) {
   const view = {
     title: query.text ? t('Results for “{words}”', { words: query.text }) : t('noun|Search'),
     isOrdered: true,
-    column: { title: t('Location'), text: locationOf },
+    column: LOCATION,
   };
   try {
     return { ...view, ...results(query, await loadPages(query)) };
@@ -41,7 +42,7 @@ function results(query, pages) {
   const isIndexing = Contents === 'indexing' && query.text !== '';
   const showMore = () => {
     extended = { hash: queryHash(query), pageCount: pages.length + 1, loadedPages: [...pages] };
-    reload(items.at(-1)?.key);
+    reloadView(items.at(-1)?.key);
   };
   return {
     items,
@@ -51,14 +52,12 @@ function results(query, pages) {
       pages.some((page) => !page.IsComplete) && t('There may be more. Add words or filters to find them.'),
     ]
       .filter(Boolean).join(' ') || null,
-    retry: isIndexing && button(t('Search again'), () => reload()),
+    retry: isIndexing && button(t('Search again'), () => reloadView()),
     empty: pages.length > 0
       ? ['search', t('Nothing found'), advice(query, Contents)]
       : ['search', t('Search all files'), t('Type some words, or choose a filter.')],
   };
 }
-
-const reload = (focusedKey) => dispatchEvent(new CustomEvent('fileschange', { detail: focusedKey }));
 
 /** Reuses the loaded pages only once, to add the next. After any other change, it loads all of them again. */
 async function loadPages(query) {
