@@ -1,6 +1,7 @@
 // Tables, cards and other parts of the admin page.
 
 import { el, svg } from '../shared/dom.js';
+import { button } from '../shared/forms.js';
 
 export { el, svg };
 
@@ -127,4 +128,38 @@ export function onAction(view, attempt, actions) {
       attempt(() => actions[data.do](data));
     }
   });
+}
+
+/**
+ * A short state in a coloured shape. `kind` is warm, bad or faint; without one, all is well.
+ * @param {Content} text
+ * @param {string} [kind]
+ */
+export const pill = (text, kind = '') => el('span', { class: `pill ${kind}`.trim() }, text);
+
+/** @param {...Content} fields */
+export const sideBySide = (...fields) => el('div', { class: 'side-by-side' }, ...fields);
+
+/**
+ * The way to a folder, which ends in the heading of the view.
+ * @param {string[][]} above pairs of a title and an address
+ * @param {string} title
+ */
+export const crumbs = (above, title) =>
+  el('nav', { class: 'crumbs', 'aria-label': 'Folder' },
+    el('ol', {}, above.map(([text, href]) => el('li', {}, el('a', { href }, text))),
+      el('li', {}, el('h1', {}, title))));
+
+/**
+ * The buttons below a list that is shown page by page; nothing if it has only one.
+ * @param {string[]} pages where each page begins, up to the one that is shown
+ * @param {string | null} next where the next one begins
+ * @param {(pages: string[]) => unknown} turn
+ */
+export function pager(pages, next, turn) {
+  const step = (label, disabled, to) => Object.assign(button(label, () => turn(to)), { disabled });
+  return pages.length === 1 && next === null
+    ? ''
+    : el('div', { class: 'row end' }, step('Previous', pages.length === 1, pages.slice(0, -1)),
+      step('Next', next === null, [...pages, next]));
 }

@@ -77,7 +77,7 @@ const pointsTable = ({ Points }) =>
     { title: 'Point', cell: ({ Point }) => String(Point) },
     { title: 'Time', cell: ({ Time }) => at(Time) },
     { title: 'Size', kind: 'number spread', cell: ({ Bytes }) => bytes(Bytes) },
-    { title: 'Missing', has: ({ Missing }) => Missing > 0, cell: ({ Missing }) => plural(Missing, 'file', 'files') },
+    { title: 'Missing', has: ({ Missing }) => Missing > 0, cell: ({ Missing }) => plural(Missing, 'file') },
     {
       title: 'Actions',
       spoken: true,

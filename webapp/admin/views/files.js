@@ -1,11 +1,12 @@
 // The spaces of the drive, and their folders page by page. The address names the folder: #files/public/photos/
 
 import { displayName, learnNames } from '../../shared/display-names.js';
+import { button } from '../../shared/forms.js';
 import { encodePath } from '../../shared/http.js';
 import { fileTile, folderTile } from '../../shared/icons.js';
 import * as api from '../api.js';
 import { confirmByTyping } from '../confirm.js';
-import { card, el, nameCell, table } from '../dom.js';
+import { card, crumbs, el, nameCell, pager, table } from '../dom.js';
 import { bytes, count, date, plural } from '../format.js';
 import { readsOf } from './activity/reads.js';
 import { showHifadhi } from './hifadhi.js';
@@ -81,19 +82,18 @@ function showSpaces(view, spaces, isDrivePrivate, { attempt, notify }) {
       el('div', { class: 'aside' },
         el('p', {},
           'Their storage is freed after a few days. Until then, a restored backup of the database has all its files.'),
-        el('button', { class: 'button', type: 'button', click: () => attempt(() => freeDeleted({ notify })) },
-          'Free it now'))));
+        button('Free it now', () => attempt(() => freeDeleted({ notify }))))));
   attempt(async () => {
     const [usage, { Uploads }] = await Promise.all([api.get('spaces'), api.get('storage')]);
     const total = (member) => usage.reduce((all, space) => all + space[member], 0);
     draw(new Map(usage.map((space) => [space.Name, space])));
-    sum.textContent = `${plural(total('Files'), 'file', 'files')}, ${bytes(total('Bytes'))} with versions and trash`;
+    sum.textContent = `${plural(total('Files'), 'file')}, ${bytes(total('Bytes'))} with versions and trash`;
     uploads.append(Uploads ? uploadsCard(Uploads) : '');
   });
 }
 
 const uploadsCard = (uploads) =>
-  card(`${plural(uploads, 'upload', 'uploads')} outside folders`,
+  card(`${plural(uploads, 'upload')} outside folders`,
     el('p', { class: 'soft' }, 'The public upload page and programs can store a file that has only a link. ',
       'To delete or block one, look it up under ', el('a', { href: '#diagnostics/objects' }, 'Diagnostics › Objects'),
       '.'));
@@ -104,19 +104,17 @@ async function showFolder(view, place, attempt, notify) {
   const parent = place.slice(space.length + 1);
   const address = (path) => `files/${encodeURIComponent(space)}?path=${encodeURIComponent(path)}`;
   const box = card('');
-  const pages = [''];
-
+  let pages = [''];
+  const turn = (to) => {
+    pages = to;
+    return load();
+  };
   const load = async () => {
     const found = await api.get(`${address(parent)}&limit=${ROWS}&after=${encodeURIComponent(pages.at(-1))}`);
     if (found.Entries.length === 0 && pages.length > 1) {
-      pages.pop(); // its last file has been deleted
-      await load();
+      await turn(pages.slice(0, -1)); // its last file has been deleted
       return;
     }
-    const turnPage = (change) => () => attempt(async () => {
-      change();
-      await load();
-    });
     box.replaceChildren(table('Files', [
       { title: 'Name', kind: 'name', cell: (entry) => entryName(place, entry) },
       { title: 'Size', kind: 'number spread', has: ({ Kind }) => Kind === 'file', cell: ({ Size }) => bytes(Size) },
@@ -146,22 +144,7 @@ async function showFolder(view, place, attempt, notify) {
           ]
             .filter((part) => part),
       },
-    ], found.Entries, 'This folder is empty.'),
-      pages.length === 1 && found.Next === null
-        ? ''
-        : el('div', { class: 'row end' },
-          el('button', {
-            class: 'button',
-            type: 'button',
-            disabled: pages.length === 1,
-            click: turnPage(() => pages.pop()),
-          }, 'Previous'),
-          el('button', {
-            class: 'button',
-            type: 'button',
-            disabled: found.Next === null,
-            click: turnPage(() => pages.push(found.Next)),
-          }, 'Next')));
+    ], found.Entries, 'This folder is empty.'), pager(pages, found.Next, (to) => attempt(() => turn(to))));
   };
   const drop = async (entry) => {
     const isFolder = entry.Kind === 'folder';
@@ -184,7 +167,7 @@ async function showFolder(view, place, attempt, notify) {
   await learnNames([space]);
   const canBrowse = !UNNAMED.test(place) && await api.ownAccount() !== null;
   view.replaceChildren(
-    el('div', { class: 'head' }, crumbs(place),
+    el('div', { class: 'head' }, heading(place),
       canBrowse
         && el('div', { class: 'row' }, el('a', { class: 'button', href: `../drive/#trash/${space}` }, 'Open trash'),
           el('a', { class: 'button primary', href: `../drive/${link(place)}` }, 'Open in the drive'))),
@@ -197,14 +180,11 @@ async function showFolder(view, place, attempt, notify) {
 }
 
 /** Breadcrumbs from the list of spaces to the folder. */
-function crumbs(place) {
+function heading(place) {
   const names = place.split('/').slice(0, -1);
   const titles = names.with(0, displayName(names[0]));
-  const parent = titles.slice(0, -1)
-    .map((name, i) => el('li', {}, el('a', { href: link(`${names.slice(0, i + 1).join('/')}/`) }, name)));
-  return el('nav', { class: 'crumbs', 'aria-label': 'Folder' },
-    el('ol', {}, el('li', {}, el('a', { href: '#files' }, 'Files')), ...parent,
-      el('li', {}, el('h1', {}, titles.at(-1)))));
+  const above = titles.slice(0, -1).map((title, i) => [title, link(`${names.slice(0, i + 1).join('/')}/`)]);
+  return crumbs([['Files', '#files'], ...above], titles.at(-1));
 }
 
 function entryName(place, entry) {

@@ -117,7 +117,7 @@ function stateLine({ health, storage, spaces, repair, directory }, failure) {
   const files = storage && spaces?.reduce((all, space) => all + space.Files, storage.Uploads ?? 0);
   const parts = [
     storage && `${bytes(storage.UsedBytes)} of ${bytes(storage.TotalBytes)}`,
-    files > 0 && plural(files, 'file', 'files'),
+    files > 0 && plural(files, 'file'),
     repair && !safety?.Alone
     && (repair.Copies.UnderReplicated || !repair.Copies.IsCounted ? 'up to ' : '')
       + plural(repair.Copies.Wanted, 'copy', 'copies'),

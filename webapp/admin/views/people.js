@@ -1,8 +1,9 @@
 // Accounts and groups.
 
+import { button } from '../../shared/forms.js';
 import { faceTile, iconTile } from '../../shared/icons.js';
 import * as api from '../api.js';
-import { card, el, table } from '../dom.js';
+import { card, el, pill, table } from '../dom.js';
 import { bytes, date } from '../format.js';
 import { createGroup, edit, titleOf } from './people/dialogs.js';
 import { invite } from './people/invite.js';
@@ -71,12 +72,9 @@ export const people = {
     draw('');
     view.replaceChildren(
       el('div', { class: 'head' }, el('h1', {}, 'People'),
-        el('div', { class: 'row' },
-          el('button', { class: 'button', type: 'button', click: () => createGroup(groups, tools) }, 'New group'),
-          el('button', { class: 'button', type: 'button', click: () => tools.attempt(() => inviteMany(tools)) },
-            'Invite several'),
-          el('button', { class: 'button primary', type: 'button', click: () => tools.attempt(() => invite(tools)) },
-            'Invite a person'))),
+        el('div', { class: 'row' }, button('New group', () => createGroup(groups, tools)),
+          button('Invite several', () => tools.attempt(() => inviteMany(tools))),
+          button('Invite a person', () => tools.attempt(() => invite(tools)), 'primary'))),
       all.length < FILTER_THRESHOLD
         ? ''
         : card('',
@@ -107,14 +105,13 @@ function secondFactor({ HasSecondFactor, HasPassword, Provider }, oidc) {
 }
 
 function state({ IsAdministrator, IsDisabled, LockedAt, IsPaused, HasPassword, Provider }) {
-  const pill = (kind, text) => el('span', { class: `pill ${kind}` }, text);
   if (IsDisabled) {
-    return LockedAt ? pill('bad', 'Locked') : pill('warm', 'Disabled');
+    return LockedAt ? pill('Locked', 'bad') : pill('Disabled', 'warm');
   }
-  const active = IsPaused ? pill('warm', 'Paused') : pill('', 'Active');
+  const active = IsPaused ? pill('Paused', 'warm') : pill('Active');
   return [
-    HasPassword || Provider ? active : pill('faint', 'Invited'),
+    HasPassword || Provider ? active : pill('Invited', 'faint'),
     ' ',
-    IsAdministrator && pill('', 'Administrator'),
+    IsAdministrator && pill('Administrator'),
   ];
 }

@@ -3,6 +3,7 @@
 import * as api from '../api.js';
 import { card, el, onAction } from '../dom.js';
 import { morphChildren } from '../morph.js';
+import { button } from '../../shared/forms.js';
 import { poll } from '../../shared/poll.js';
 import { pollStatus } from '../poll-status.js';
 import { plural } from '../format.js';
@@ -109,10 +110,8 @@ export const servers = {
       el('div', { class: 'head' }, el('h1', {}, 'Servers'), status),
       box.copies,
       box.silent,
-      card('',
-        el('div', { class: 'head' }, box.count,
-          el('button', { class: 'button', type: 'button', click: () => attempt(addServer) }, 'Add a server')),
-        table.filter, box.servers),
+      card('', el('div', { class: 'head' }, box.count, button('Add a server', () => attempt(addServer))), table.filter,
+        box.servers),
       box.directory,
       el('div', { class: 'grid wide' }, card('This server', box.state),
         card('Join a network',

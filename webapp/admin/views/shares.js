@@ -1,6 +1,7 @@
 // The shares of all people.
 
 import { placeOf } from '../../shared/display-names.js';
+import { button } from '../../shared/forms.js';
 import { actionsOf, badgeOf, nameOf, subjectOf, termsOf, tileOf } from '../../shared/shares.js';
 import { takeOverButton } from '../../shared/hand-over.js';
 import { encodePath } from '../../shared/http.js';
@@ -76,7 +77,7 @@ export const shares = {
           ? ''
           : el('div', { class: 'aside' },
             el('p', {}, `The list and the search cover ${count(all.length)} shares so far.`),
-            el('button', { class: 'button', type: 'button', click: () => attempt(load) }, 'Load more')),
+            button('Load more', () => attempt(load))),
       );
     };
     await load();

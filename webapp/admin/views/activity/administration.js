@@ -2,8 +2,9 @@
 
 import { displayName } from '../../../shared/display-names.js';
 import { ipAddress } from '../../../shared/format.js';
+import { button } from '../../../shared/forms.js';
 import * as api from '../../api.js';
-import { card, el, intro, table } from '../../dom.js';
+import { card, el, intro, pill, table } from '../../dom.js';
 import { loggedAt } from '../../format.js';
 import { host } from '../servers/table.js';
 
@@ -28,12 +29,12 @@ export const administration = {
             title: 'Outcome',
             cell: (row) => (/^(done|begun)$/.test(row.Outcome)
               ? row.Outcome
-              : el('span', { class: 'pill bad' }, row.Outcome)),
+              : pill(row.Outcome, 'bad')),
           },
         ], rows, 'The audit log is empty.'),
         isLast
           ? ''
-          : el('div', { class: 'row end' }, el('button', { class: 'button', type: 'button', click: more }, 'Older')),
+          : el('div', { class: 'row end' }, button('Older', more)),
       );
     const more = () => attempt(async () => {
       const older = await api.get(`audit?limit=${ROWS}&before=${rows.at(-1).Number}`);

@@ -2,7 +2,7 @@
 
 import { shortName } from '../../../shared/display-names.js';
 import * as api from '../../api.js';
-import { valuesOf } from '../../../shared/forms.js';
+import { button, valuesOf } from '../../../shared/forms.js';
 import { logRows } from '../../../shared/paging.js';
 import { peoplePicker } from '../../../shared/people-picker.js';
 import { card, el, table } from '../../dom.js';
@@ -43,9 +43,7 @@ export async function logCard({ route, caption, columns, fields = [], fixed = {}
       results.replaceChildren(table(caption, columns, all, next ? 'Nothing matches so far.' : 'Nothing matches.'),
         next === null
           ? ''
-          : el('div', { class: 'row end' },
-            el('button', { class: 'button', type: 'button', click: () => attempt(() => search(filter, all, next)) },
-              'Older')));
+          : el('div', { class: 'row end' }, button('Older', () => attempt(() => search(filter, all, next)))));
     }
   }
 

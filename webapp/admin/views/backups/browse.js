@@ -4,7 +4,7 @@ import { button } from '../../../shared/forms.js';
 import { encodePath } from '../../../shared/http.js';
 import { fileTile, folderTile } from '../../../shared/icons.js';
 import * as api from '../../api.js';
-import { card, el, nameCell, table } from '../../dom.js';
+import { card, crumbs, el, nameCell, pager, table } from '../../dom.js';
 import { at, bytes, date } from '../../format.js';
 import { bringBack } from './restores.js';
 
@@ -36,21 +36,14 @@ export async function showFolder(view, { attempt, place }) {
         kind: 'actions',
         cell: ({ Name }) => button('Bring back', () => bringBack(point, folder, Name), 'small', Name),
       },
-    ], Entries, 'This folder was empty.'),
-      pages.length === 1 && Next === null
-        ? ''
-        : el('div', { class: 'row end' },
-          pages.length > 1 && button('Previous', () => attempt(() => load(pages.slice(0, -1)))),
-          Next !== null && button('Next', () => attempt(() => load([...pages, Next])))));
+    ], Entries, 'This folder was empty.'), pager(pages, Next, (to) => attempt(() => load(to))));
   };
-  view.replaceChildren(el('div', { class: 'head' }, crumbs(names), time), box);
+  view.replaceChildren(el('div', { class: 'head' }, heading(names), time), box);
   await load(['']);
 }
 
-function crumbs(names) {
+function heading(names) {
   const titles = [`Restore point ${names[0]}`, ...names.slice(1)];
-  return el('nav', { class: 'crumbs', 'aria-label': 'Folder' },
-    el('ol', {}, el('li', {}, el('a', { href: '#backups' }, 'Backups')),
-      titles.slice(0, -1).map((title, i) => el('li', {}, el('a', { href: link(names.slice(0, i + 1)) }, title))),
-      el('li', {}, el('h1', {}, titles.at(-1)))));
+  const above = titles.slice(0, -1).map((title, i) => [title, link(names.slice(0, i + 1))]);
+  return crumbs([['Backups', '#backups'], ...above], titles.at(-1));
 }

@@ -2,7 +2,7 @@
 
 import { VERBATIM, cancelButton, field, form, openDialog, select, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
-import { el } from '../../dom.js';
+import { el, sideBySide } from '../../dom.js';
 
 const BUCKET = 's3://';
 const MAKERS = [
@@ -59,7 +59,6 @@ export function editPlan(plan, reload) {
 }
 
 const group = (...fields) => el('fieldset', { class: 'stack' }, fields);
-const beside = (...fields) => el('div', { class: 'side-by-side' }, fields);
 const text = (name, value, more) => ({ name, value, required: true, ...VERBATIM, ...more });
 const number = (name, value, min) => ({ name, value: String(value), required: true, type: 'number', min, max: 366 });
 
@@ -67,11 +66,11 @@ const bucketFields = (saved) =>
   group(
     field('Address of the S3 server',
       text('url', saved?.Url, { type: 'url', placeholder: 'https://s3.eu-central-1.amazonaws.com' })),
-    beside(
+    sideBySide(
       field('Bucket', text('bucket', saved?.Location.slice(BUCKET.length), { placeholder: 'name or name/folder' })),
       field('Region', text('region', saved?.Region, { required: false, placeholder: 'us-east-1' })),
     ),
-    beside(field('Access key', text('access', saved?.AccessKey)),
+    sideBySide(field('Access key', text('access', saved?.AccessKey)),
       field('Secret key',
         text('secret', '', {
           type: 'password',
@@ -91,9 +90,9 @@ const bucketOf = (values) => ({
 
 const scheduleFields = (plan) =>
   group(
-    beside(field('Time', text('time', plan.Time, { type: 'time' })),
+    sideBySide(field('Time', text('time', plan.Time, { type: 'time' })),
       field('Time zone', text('zone', plan.Target ? plan.Zone : Intl.DateTimeFormat().resolvedOptions().timeZone))),
-    beside(field('Daily points', number('daily', plan.Daily, '1')),
+    sideBySide(field('Daily points', number('daily', plan.Daily, '1')),
       field('Weekly points', number('weekly', plan.Weekly, '0')),
       field('Monthly points', number('monthly', plan.Monthly, '0'))),
     el('small', { class: 'soft' }, 'Restore points in this place beyond these numbers are deleted.'),

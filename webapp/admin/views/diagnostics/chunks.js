@@ -1,10 +1,10 @@
 // The chunks of this node, paged by id.
 
 import * as api from '../../api.js';
-import { iconButton } from '../../../shared/forms.js';
+import { button, iconButton } from '../../../shared/forms.js';
 import { openMenu } from '../../../shared/menu.js';
 import { confirmByTyping } from '../../confirm.js';
-import { card, el, intro, table } from '../../dom.js';
+import { card, el, intro, pager, pill, table } from '../../dom.js';
 import { ago, at, bytes, date } from '../../format.js';
 
 const ROWS = 50;
@@ -22,12 +22,12 @@ export const chunks = {
     const box = card('');
     const blocked = card('Blocked chunks');
     let pages = [''];
+    const turn = (to) => {
+      pages = to;
+      return attempt(load);
+    };
     const load = async () => {
       const found = await api.get(`chunks?limit=${ROWS}&id=${encodeURIComponent(search.value)}&after=${pages.at(-1)}`);
-      const turnPage = (change) => () => attempt(async () => {
-        change();
-        await load();
-      });
       box.replaceChildren(
         table('Chunks', [
           {
@@ -60,19 +60,7 @@ export const chunks = {
               ])),
           },
         ], found.Chunks, search.value ? 'No chunk id starts with this text.' : 'This server has no chunks yet.'),
-        el('div', { class: 'row end', hidden: pages.length === 1 && found.Next === null },
-          el('button', {
-            class: 'button',
-            type: 'button',
-            disabled: pages.length === 1,
-            click: turnPage(() => pages.pop()),
-          }, 'Previous'),
-          el('button', {
-            class: 'button',
-            type: 'button',
-            disabled: found.Next === null,
-            click: turnPage(() => pages.push(found.Next)),
-          }, 'Next')),
+        pager(pages, found.Next, turn),
       );
     };
     const renew = (row) => attempt(async () => {
@@ -128,9 +116,7 @@ export const chunks = {
         ], found.Blocks, 'No chunk is blocked.'),
         found.Next === null
           ? ''
-          : el('div', { class: 'row end' },
-            el('button', { class: 'button', type: 'button', click: () => attempt(() => loadBlocked(found.Next)) },
-              'Next')));
+          : el('div', { class: 'row end' }, button('Next', () => attempt(() => loadBlocked(found.Next)))));
     };
     view.replaceChildren(intro('The chunks on this server, sorted by id.'),
       card('', el('form', {
@@ -138,8 +124,7 @@ export const chunks = {
         role: 'search',
         submit: (event) => {
           event.preventDefault();
-          pages = [''];
-          attempt(load);
+          turn(['']);
         },
       }, el('label', { class: 'labelled' }, 'Search by id', search),
         el('button', { class: 'button primary', type: 'submit' }, 'Search'))), box, blocked);
@@ -161,7 +146,7 @@ function retention(row) {
 
 function lastCheck(row) {
   if (row.Blocked) {
-    return el('span', { class: 'pill bad' }, 'blocked');
+    return pill('blocked', 'bad');
   }
   if (row.DamagedAt) {
     return el('span', { class: 'pill bad', title: at(row.DamagedAt) }, 'damaged');

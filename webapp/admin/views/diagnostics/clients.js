@@ -1,8 +1,8 @@
 // The usage and the limit of each client address.
 
 import * as api from '../../api.js';
-import { card, el, intro, table } from '../../dom.js';
-import { at, count } from '../../format.js';
+import { card, el, intro, pill, table } from '../../dom.js';
+import { at, count, plural } from '../../format.js';
 import { strangersCard } from './strangers.js';
 
 export const clients = {
@@ -49,7 +49,7 @@ export const clients = {
           {
             title: 'Kind of limit',
             spoken: true,
-            cell: (row) => (row.HasOwnLimit ? el('span', { class: 'pill warm' }, 'custom') : ''),
+            cell: (row) => (row.HasOwnLimit ? pill('custom', 'warm') : ''),
           },
           {
             title: 'Actions',
@@ -86,5 +86,5 @@ export const clients = {
 
 function formatPeriod(seconds) {
   const [number, unit] = seconds % 86_400 === 0 ? [seconds / 86_400, 'day'] : [seconds, 'second'];
-  return `${count(number)} ${unit}${number === 1 ? '' : 's'}`;
+  return plural(number, unit);
 }

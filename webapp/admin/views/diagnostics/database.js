@@ -1,7 +1,8 @@
 // The database's size, connections, expiry partitions and statements.
 
 import * as api from '../../api.js';
-import { card, el, facts, intro, table, tableCard } from '../../dom.js';
+import { button } from '../../../shared/forms.js';
+import { card, el, facts, intro, pill, table, tableCard } from '../../dom.js';
 import { ago, at, bytes, count, ms, plural } from '../../format.js';
 
 export const database = {
@@ -19,7 +20,7 @@ export const database = {
           facts([
             ['Size of this database', bytes(found.Bytes)],
             ['Started', `${at(found.StartedAt)} (${ago(found.StartedAt)})`],
-            ['Role', found.Standby ? el('span', { class: 'pill warm' }, 'standby') : 'primary'],
+            ['Role', found.Standby ? pill('standby', 'warm') : 'primary'],
             ['synchronous_commit', safe(found.SynchronousCommit !== 'off', found.SynchronousCommit)],
             ['fsync', safe(found.Fsync === 'on', found.Fsync)],
           ])),
@@ -41,7 +42,7 @@ export const database = {
           title: 'State',
           spoken: true,
           cell: (row) => (row.EndsAt && new Date(row.EndsAt).getTime() < Date.now()
-            ? el('span', { class: 'pill warm' }, 'expired')
+            ? pill('expired', 'warm')
             : ''),
         },
       ], filled),
@@ -52,7 +53,7 @@ export const database = {
         { title: 'Waiting for', cell: (row) => row.WaitsFor || '–' },
       ], found.Running),
       slowest(found.Slowest),
-      el('div', { class: 'row end' }, el('button', { type: 'button', class: 'button', click: reload }, 'Refresh')),
+      el('div', { class: 'row end' }, button('Refresh', reload)),
     );
   },
 };
@@ -60,7 +61,7 @@ export const database = {
 const safe = (
   isSafe,
   text,
-) => (isSafe ? text : el('span', { class: 'pill bad' }, `${text}: a crash may lose acknowledged writes`));
+) => (isSafe ? text : pill(`${text}: a crash may lose acknowledged writes`, 'bad'));
 
 function slowest(statements) {
   if (statements === null) {

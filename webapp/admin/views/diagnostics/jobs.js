@@ -1,7 +1,8 @@
 // The background jobs of this node.
 
 import * as api from '../../api.js';
-import { card, el, intro, table } from '../../dom.js';
+import { button } from '../../../shared/forms.js';
+import { card, el, intro, pill, table } from '../../dom.js';
 import { ago, at, count, ms } from '../../format.js';
 import { host } from '../servers/table.js';
 
@@ -36,13 +37,7 @@ export const jobs = {
           spoken: true,
           kind: 'actions',
           has: (job) => job.RunsHere,
-          cell: (job) =>
-            el('button', {
-              class: 'button small',
-              type: 'button',
-              'aria-label': `Run now: ${job.Name}`,
-              click: () => run(job),
-            }, 'Run now'),
+          cell: (job) => button('Run now', () => run(job), 'small', job.Name),
         },
       ], list, 'There are no jobs.'));
     };
@@ -63,19 +58,19 @@ function state(job) {
     return el('span', { class: 'soft' }, job.RunsOn ? `runs on ${host(job.RunsOn)}` : 'waits for the directory');
   }
   if (job.LastError) {
-    return [el('span', { class: 'pill bad' }, 'failed'), el('p', { class: 'error' }, job.LastError)];
+    return [pill('failed', 'bad'), el('p', { class: 'error' }, job.LastError)];
   }
   if (job.Progress) {
     const { Done, All, Units } = job.Progress;
     return [
-      el('span', { class: 'pill' }, 'running'),
+      pill('running'),
       el('progress', { max: All || 1, value: Done, 'aria-label': `${job.Name}: progress` }),
       el('p', { class: 'hint' },
         Units === 'percent' ? `${count(Done)} %` : `${count(Done)} of ${count(All)} ${Units}`),
     ];
   }
   if (job.StepsInARow) {
-    return el('span', { class: 'pill' }, `running, ${count(job.StepsInARow)} steps`);
+    return pill(`running, ${count(job.StepsInARow)} steps`);
   }
   return el('span', { class: job.Running ? 'pill' : 'soft' }, job.Running ? 'running' : 'idle');
 }

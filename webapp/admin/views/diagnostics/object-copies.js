@@ -2,7 +2,7 @@
 
 import * as api from '../../api.js';
 import { targetOf } from '../../../shared/dom.js';
-import { card, el, table } from '../../dom.js';
+import { card, el, pill, table } from '../../dom.js';
 import { morphChildren } from '../../morph.js';
 import { count, percent, plural } from '../../format.js';
 
@@ -87,7 +87,7 @@ function tables({ counted, copies: all, servers, silent }, known) {
       {
         title: 'Chunks',
         kind: 'number',
-        cell: ([, chunks]) => (chunks === null ? el('span', { class: 'pill bad' }, 'no answer') : count(chunks)),
+        cell: ([, chunks]) => (chunks === null ? pill('no answer', 'bad') : count(chunks)),
       },
     ], [...servers, ...[...silent].filter((id) => !servers.has(id)).map((id) => [id, null])],
       'No server stores any of it.'))];

@@ -1,6 +1,7 @@
 // The details of an object, and the locations of its chunks.
 
 import * as api from '../../api.js';
+import { button } from '../../../shared/forms.js';
 import { confirmByTyping } from '../../confirm.js';
 import { card, el, facts } from '../../dom.js';
 import { at, bytes, count } from '../../format.js';
@@ -47,10 +48,8 @@ export async function objectDetails(id, { attempt, notify, close, isShown }) {
       el('p', { class: 'hint' }, '“Delete” removes the uploads; files in folders stay. '
         + '“Block” makes both unreadable.'),
       el('div', { class: 'row end' }, el('a', { class: 'button', href: `../view/#${object.Root}` }, 'Open'),
-        el('a', { class: 'button', href: `${address}?download` }, 'Download'),
-        el('button', { class: 'button danger', type: 'button', click: block }, 'Block'),
-        el('button', { class: 'button danger', type: 'button', click: drop }, 'Delete'))),
-    copies(object, attempt, isShown));
+        el('a', { class: 'button', href: `${address}?download` }, 'Download'), button('Block', block, 'danger'),
+        button('Delete', drop, 'danger'))), copies(object, attempt, isShown));
 }
 
 /** A server knows only the end dates of the uploads that it received. */

@@ -148,12 +148,12 @@ export class Partitions {
     const copies = this.#describeCopies(cell);
     morphChildren(this.#description, [
       el('p', {}, el('strong', {}, cell.title),
-        ` · ids from ${cell.from}… · ${plural(cell.chunks, 'chunk', 'chunks')} here · ${copies}`),
+        ` · ids from ${cell.from}… · ${plural(cell.chunks, 'chunk')} here · ${copies}`),
       el('ol', {}, ...replicas.map((text) => el('li', {}, text))),
     ]);
     this.#slider.setAttribute('aria-valuenow', number + 1);
     this.#slider.setAttribute('aria-valuetext',
-      `${cell.title}: ${plural(cell.chunks, 'chunk', 'chunks')} here, ${copies}. `
+      `${cell.title}: ${plural(cell.chunks, 'chunk')} here, ${copies}. `
         + `Stored on ${replicas.join(', ') || 'no server'}`);
   }
 

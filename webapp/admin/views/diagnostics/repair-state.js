@@ -1,6 +1,6 @@
 // The state of heal, sync and scrub.
 
-import { el, facts, table } from '../../dom.js';
+import { el, facts, pill, table } from '../../dom.js';
 import { ago, at, bytes, count, rate, plural, span } from '../../format.js';
 import { host } from '../servers/table.js';
 
@@ -24,10 +24,10 @@ export function healing({ Heal: heal }, risk) {
     heal.Copies ? null : el('p', {}, 'This server has no copies to make.'),
     facts([
       ['Copies queued on this server', heal.Copies ? count(heal.Copies) : null],
-      ['Failing', heal.Failing ? el('span', { class: 'pill bad' }, count(heal.Failing)) : null],
+      ['Failing', heal.Failing ? pill(count(heal.Failing), 'bad') : null],
       [
         'Only on offline servers',
-        risk.Away ? el('span', { class: 'pill bad' }, plural(risk.Away, 'chunk', 'chunks')) : null,
+        risk.Away ? pill(plural(risk.Away, 'chunk'), 'bad') : null,
       ],
       ['Longest wait', heal.Copies ? span(heal.OldestSeconds) : null],
       ['Rate', heal.CopiesPerSecond < 0.01 ? null : `${rate(heal.CopiesPerSecond)} copies per second`],
@@ -98,7 +98,7 @@ export function comparisons({ Sync: all }, job, servers, own) {
       { title: 'Result', kind: 'words', cell: (one) => syncResult(one, servers) },
     ], sorted.slice(0, MAX_SYNC_ROWS), 'There is no other server to compare with.', (one) => one.Id),
     sorted.length > MAX_SYNC_ROWS
-      ? el('p', { class: 'hint' }, `And ${plural(sorted.length - MAX_SYNC_ROWS, 'other', 'others')}.`)
+      ? el('p', { class: 'hint' }, `And ${plural(sorted.length - MAX_SYNC_ROWS, 'other')}.`)
       : null,
   ];
 }
@@ -114,8 +114,8 @@ export function scrubbing({ Scrub: scrub }, job) {
   return [
     progress(job, 'Read'),
     facts([
-      ['Verified since startup', scrub.Checked ? plural(scrub.Checked, 'chunk', 'chunks') : null],
-      ['Found damaged', scrub.Damaged ? el('span', { class: 'pill bad' }, count(scrub.Damaged)) : null],
+      ['Verified since startup', scrub.Checked ? plural(scrub.Checked, 'chunk') : null],
+      ['Found damaged', scrub.Damaged ? pill(count(scrub.Damaged), 'bad') : null],
     ]),
     el('p', { class: 'hint' },
       'Every chunk is verified every three weeks. A damaged chunk is fetched again from another server. '

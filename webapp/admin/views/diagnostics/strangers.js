@@ -1,6 +1,7 @@
 // What clients have stored without signing in, by address, and its removal.
 
 import * as api from '../../api.js';
+import { button } from '../../../shared/forms.js';
 import { confirmByTyping } from '../../confirm.js';
 import { lacksDirectory } from '../../directory.js';
 import { card, el, table } from '../../dom.js';
@@ -19,7 +20,7 @@ export async function strangersCard({ attempt, notify, reload }) {
       title: `Remove all that ${who} stored?`,
       button: 'Remove',
       word: 'remove',
-      text: `${plural(stored.Files, 'file', 'files')} and ${plural(stored.Chunks, 'chunk', 'chunks')} `
+      text: `${plural(stored.Files, 'file')} and ${plural(stored.Chunks, 'chunk')} `
         + `(${bytes(stored.Bytes)}) are deleted on all servers. They do not go to the trash. `
         + 'Data that others have also stored stays.',
     });
@@ -47,12 +48,7 @@ export async function strangersCard({ attempt, notify, reload }) {
       },
     ], found.Largest, 'Nothing is stored without signing in.'),
     found.Addresses > 1
-      ? el('p', {},
-        el('button', {
-          class: 'button',
-          type: 'button',
-          click: () => remove(found, `${count(found.Addresses)} addresses`, 'strangers'),
-        }, 'Remove all'))
+      ? el('p', {}, button('Remove all', () => remove(found, `${count(found.Addresses)} addresses`, 'strangers')))
       : null);
 }
 

@@ -1,6 +1,7 @@
 // The cards of the overview. Each shows the first rows of another view, and links to it.
 
 import { displayName } from '../../../shared/display-names.js';
+import { button } from '../../../shared/forms.js';
 import { el, meter, nameCell, table } from '../../dom.js';
 import { bytes, date, plural } from '../../format.js';
 import { actionOf, actorOf } from '../activity/files.js';
@@ -13,8 +14,7 @@ const REST = 'Everything else is versions, trash, recently deleted files, upload
 
 export function serversCard(servers, directory, { attempt }) {
   const sorted = servers.toSorted((one, other) => one.Url.localeCompare(other.Url));
-  return summary('Servers',
-    el('button', { class: 'button', type: 'button', click: () => attempt(addServer) }, 'Add a server'),
+  return summary('Servers', button('Add a server', () => attempt(addServer)),
     table('Servers', [
       {
         title: 'Name',

@@ -59,7 +59,7 @@ const answers = ({ IsOpenNetwork }) => [
 
 function describe({ Files, Chunks, Bytes, Addresses }) {
   const kinds = [
-    Files > 0 && plural(Files, 'file', 'files'),
+    Files > 0 && plural(Files, 'file'),
     Chunks > 0 && plural(Chunks, 'piece of a file', 'pieces of files'),
   ];
   return [...kinds.filter(Boolean), `${bytes(Bytes)} from ${plural(Addresses, 'address', 'addresses')}`].join(', ');

@@ -4,7 +4,7 @@ import { find } from '../../../shared/dom.js';
 import { VERBATIM, button, cancelButton, copyButton, form, openDialog, submit } from '../../../shared/forms.js';
 import { sentence } from '../../../shared/format.js';
 import * as api from '../../api.js';
-import { el } from '../../dom.js';
+import { el, pill } from '../../dom.js';
 import { plural } from '../../format.js';
 import { claimQuestion } from './claim.js';
 import { createAccount, sendsMail } from './invite.js';
@@ -113,7 +113,7 @@ function outcome(people, dialog) {
   ).join('\n');
   return [
     el('p', { role: 'status' }, `Invited: ${invited.length} of ${people.length}. `, unsent.length > 0
-      && `Send ${plural(unsent.length, 'link', 'links')} yourself. A link works once, within a week, and is not shown `
+      && `Send ${plural(unsent.length, 'link')} yourself. A link works once, within a week, and is not shown `
         + 'again.'),
     listOf([
       ...people.filter(({ invitation }) => !invitation),
@@ -137,7 +137,7 @@ function itemOf(person) {
       trouble ? el('small', { class: 'error' }, trouble) : null),
     invitation
       && (invitation.SentTo
-        ? el('span', { class: 'pill' }, 'Sent')
+        ? pill('Sent')
         : copyButton('Copy link', invitation.Url, 'quiet', title)));
   return person.item;
 }

@@ -110,7 +110,7 @@ function effects({ DisplayName, IsAdministrator, Provider }, { Credentials, Stor
     Provider && `They cannot sign in here again, even if ${Provider} still has them.`,
     'What they have shared with colleagues in groups stays.',
     IsAdministrator && 'The admin tokens that they created end.',
-    Stores > 0 && `They added ${plural(Stores, 'store', 'stores')}, such as a computer or a cloud account. Remove `
+    Stores > 0 && `They added ${plural(Stores, 'store')}, such as a computer or a cloud account. Remove `
       + 'those that leave with them, in their security check, and keep them reachable until the files have moved.',
   ].filter(Boolean);
 }

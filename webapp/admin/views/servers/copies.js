@@ -61,7 +61,7 @@ function next({ Wanted, Possible, UnderReplicated, Peak, SecondsLeft, RepairInSe
   const timeLeft = SecondsLeft === null ? '' : `, about ${span(SecondsLeft)} left`;
   return el('div', { class: 'next' },
     el('progress', { max: Peak, value: Peak - UnderReplicated, 'aria-label': 'Repaired' }),
-    el('p', {}, `${count(Peak - UnderReplicated)} of ${plural(Peak, 'chunk', 'chunks')} repaired${timeLeft}`));
+    el('p', {}, `${count(Peak - UnderReplicated)} of ${plural(Peak, 'chunk')} repaired${timeLeft}`));
 }
 
 /** Formats seconds as m:ss, or in words if they are an hour or more. */

@@ -1,7 +1,7 @@
 // The servers of the directory: their parts, past failovers, and the planned switch. All from the route `directory`.
 
 import { timeOfDay } from '../../../shared/format.js';
-import { cancelButton, form, openDialog, select, submit } from '../../../shared/forms.js';
+import { button, cancelButton, form, openDialog, select, submit } from '../../../shared/forms.js';
 import * as api from '../../api.js';
 import { isStorageServer, withCommands } from '../../directory.js';
 import { el } from '../../dom.js';
@@ -26,11 +26,8 @@ export function directoryCard(directory, tools) {
   const { Summary, Servers, Failovers } = directory;
   return el('section', { class: 'card failover' },
     el('div', { class: 'head' }, el('h2', {}, 'If a machine fails'),
-      Servers.length > 1 && el('button', {
-        class: 'button',
-        type: 'button',
-        click: () => tools.attempt(() => switchPrimary(tools)),
-      }, 'Switch primary')), el('p', {}, withCommands(Summary)),
+      Servers.length > 1 && button('Switch primary', () => tools.attempt(() => switchPrimary(tools)))),
+    el('p', {}, withCommands(Summary)),
     Failovers.length > 0
       && [
         el('h3', {}, 'Past failovers'),

@@ -24,5 +24,5 @@ export function countServers({ servers, next }, network) {
   const offline = next === null ? servers.filter(isOffline).length : Dead;
   const noneOffline = all === 1 ? 'no others known' : 'all online';
   const state = offline ? plural(offline, 'is offline', 'are offline') : noneOffline;
-  return `${plural(all, 'server', 'servers')}, ${state}`;
+  return `${plural(all, 'server')}, ${state}`;
 }

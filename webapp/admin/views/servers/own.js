@@ -84,8 +84,8 @@ function drainProgress(drain, mostLeft) {
     return null;
   }
   const status = [
-    drain.Left > 0 && `${plural(drain.Left, 'chunk', 'chunks')} left to copy`,
-    drain.PiecesLeft > 0 && `${plural(drain.PiecesLeft, 'piece', 'pieces')} left to move`,
+    drain.Left > 0 && `${plural(drain.Left, 'chunk')} left to copy`,
+    drain.PiecesLeft > 0 && `${plural(drain.PiecesLeft, 'piece')} left to move`,
   ].filter(Boolean).join(', ')
     || 'Looking for chunks that other servers lack, and handing over any part in the directory';
   // The bar counts only chunks, so it has no value while the drain waits for something else.

@@ -80,7 +80,7 @@ function calendar({ Calendar, LifetimeSeconds }) {
       + `each retrieval keeps a chunk for another ${span(LifetimeSeconds)}.`),
     table('Chunks by the day on which they expire', [
       { title: 'Day (UTC)', kind: 'nowrap', cell: ({ Day }) => names[Day] ?? dayOf(Day) },
-      { title: 'Chunks', kind: 'name', cell: ({ Chunks }) => meter(Chunks, max, plural(Chunks, 'chunk', 'chunks')) },
+      { title: 'Chunks', kind: 'name', cell: ({ Chunks }) => meter(Chunks, max, plural(Chunks, 'chunk')) },
       { title: 'Size', kind: 'number', cell: (day) => bytes(day.Bytes) },
     ], Calendar));
 }

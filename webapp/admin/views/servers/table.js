@@ -1,6 +1,6 @@
 // A paged table of servers, with a filter for zone and state.
 
-import { el, meter, table } from '../../dom.js';
+import { el, meter, pill, table } from '../../dom.js';
 import { morphChildren } from '../../morph.js';
 import { bytes, count, percent, span, SLOT_BYTES } from '../../format.js';
 import { STATES, isOffline, page } from './members.js';
@@ -173,8 +173,8 @@ function nameCell(server, own) {
   return [
     isWeb ? el('a', { href: server.Url, rel: 'noreferrer', class: 'nowrap' }, host(server.Url)) : server.Url,
     el('p', { class: 'under' }, el('span', { class: 'mono', title: server.Id }, server.Id.slice(0, ID_CHARS)),
-      server.Id === own ? [' ', el('span', { class: 'pill' }, 'this server')] : null,
-      server.Preferred ? [' ', el('span', { class: 'pill faint' }, 'preferred')] : null),
+      server.Id === own ? [' ', pill('this server')] : null,
+      server.Preferred ? [' ', pill('preferred', 'faint')] : null),
   ];
 }
 

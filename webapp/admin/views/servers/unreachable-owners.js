@@ -14,8 +14,7 @@ export function silentCard(owners, isClosed) {
   return el('section', { class: 'card copies warn' },
     el('div', {}, el('h2', {}, `Chunks are kept for ${subject} not answer`),
       ...owners.map((owner) =>
-        el('p', {},
-          `${nameOf(owner)} has not answered since ${date(owner.Since)}: ${plural(owner.Chunks, 'chunk', 'chunks')}.`)
+        el('p', {}, `${nameOf(owner)} has not answered since ${date(owner.Since)}: ${plural(owner.Chunks, 'chunk')}.`)
       ),
       el('p', { class: 'hint' }, isClosed
         ? 'They may belong to its files, so they stay until it answers.'

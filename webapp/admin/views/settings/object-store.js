@@ -4,7 +4,7 @@ import { bytes, exactTime, portion, sentence } from '../../../shared/format.js';
 import { VERBATIM, button, confirmAction, field, form, openDialog, option, submit } from '../../../shared/forms.js';
 import { drive, send } from '../../../shared/http.js';
 import { poll } from '../../../shared/poll.js';
-import { card, el, facts, intro, meter } from '../../dom.js';
+import { card, el, facts, intro, meter, pill, sideBySide } from '../../dom.js';
 import { plural } from '../../format.js';
 import { morphChildren } from '../../morph.js';
 import { pollStatus } from '../../poll-status.js';
@@ -55,7 +55,7 @@ function statusCard(status, reload) {
           'The bucket lacks parts of files, so these can be neither read nor moved. ', el('code', {}, 'apidrive fsck'),
           ' names them.'), progress(status),
       Store && facts([
-        ['State', Store.FailingSince ? pill('bad', 'Not working') : pill('', 'Working')],
+        ['State', Store.FailingSince ? pill('Not working', 'bad') : pill('Working')],
         ['Address', Store.Settings.Url],
         ['Bucket', Store.Settings.Bucket],
         ['Region', Store.Settings.Region],
@@ -66,8 +66,6 @@ function statusCard(status, reload) {
         el('code', {}, 'APIDRIVE_OBJECT_STORE_URL'), ' in the settings of this server.')
       : actions(Store, reload)));
 }
-
-const pill = (kind, text) => el('span', { class: `pill ${kind}` }, text);
 
 function headline(store) {
   if (!store) {
@@ -129,13 +127,12 @@ const moveBack = (reload) =>
 /** `saved` has the address of the store, or is null. `notes` follow the fields. */
 function storeForm(saved, notes, onSaved) {
   const text = (label, name, more) => field(label, { name, value: saved?.[name], ...VERBATIM, ...more });
-  const beside = (...fields) => el('div', { class: 'side-by-side' }, fields);
   const test = submit('Test', '');
   const result = el('p', { role: 'status' });
   const element = form([
     text('Address of the S3 server', 'Url', { required: true, type: 'url', placeholder: 'https://s3.example.org' }),
-    beside(text('Bucket', 'Bucket'), text('Region', 'Region', { placeholder: 'us-east-1' })),
-    beside(text('Access key', 'AccessKey', { required: true }),
+    sideBySide(text('Bucket', 'Bucket'), text('Region', 'Region', { placeholder: 'us-east-1' })),
+    sideBySide(text('Access key', 'AccessKey', { required: true }),
       text('Secret key', 'SecretKey', { required: true, type: 'password', autocomplete: 'new-password' })),
     ...notes,
     result,

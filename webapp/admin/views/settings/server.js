@@ -2,7 +2,7 @@
 
 import { option } from '../../../shared/forms.js';
 import * as api from '../../api.js';
-import { card, el, intro } from '../../dom.js';
+import { card, el, intro, pill } from '../../dom.js';
 
 const ORIGINS = { option: 'option', environment: 'environment', file: 'properties file' };
 
@@ -43,12 +43,12 @@ const isChanged = (row) => row.Origin !== 'default';
 function group(title, rows, open) {
   const changed = rows.filter(isChanged).length;
   return el('details', { class: 'settings', open },
-    el('summary', {}, title, ' ', changed > 0 && el('span', { class: 'pill' }, `${changed} changed`)),
+    el('summary', {}, title, ' ', changed > 0 && pill(`${changed} changed`)),
     el('dl', {},
       rows.map((row) =>
         el('div', {}, el('dt', {}, el('code', {}, row.Key)),
           el('dd', {}, row.Value ? el('code', {}, row.Value) : el('span', { class: 'soft' }, 'not set'), ' ',
-            isChanged(row) && el('span', { class: 'pill' }, ORIGINS[row.Origin])),
+            isChanged(row) && pill(ORIGINS[row.Origin])),
           el('dd', { class: 'hint' }, row.Meaning.split('`').map((part, i) => (i % 2 ? el('code', {}, part) : part))))
       )));
 }

@@ -1,11 +1,11 @@
 // Tokens for programs, and links for people.
 
-import { cancelButton, copyField, doneButton, field, form, openDialog, option,
+import { button, cancelButton, copyField, doneButton, field, form, openDialog, option,
   submit } from '../../../shared/forms.js';
 import { offerUndo, undoIcon } from '../../../shared/rewind/offers.js';
 import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
-import { card, el, intro, table } from '../../dom.js';
+import { card, el, intro, pill, table } from '../../dom.js';
 import { ago, at } from '../../format.js';
 import { openReview } from '../people/lock.js';
 
@@ -41,7 +41,7 @@ export const tokens = {
       { title: 'Name', cell: (row) => row.Name },
       {
         title: 'Kind',
-        cell: (row) => el('span', { class: 'pill' }, row.Kind.replace('-token', '').replace('writer', 'public files')),
+        cell: (row) => pill(row.Kind.replace('-token', '').replace('writer', 'public files')),
       },
       { title: 'Created', kind: 'nowrap', cell: (row) => at(row.CreatedAt) },
       { title: 'Last used', kind: 'nowrap', cell: (row) => ago(row.UsedAt) },
@@ -61,7 +61,7 @@ export const tokens = {
     ], all, 'There are no tokens or links. Create a token, or run apidrive admin-link for a new sign-in link.'));
     view.replaceChildren(
       intro('Tokens let programs use the API. A sign-in link opens this page once.',
-        el('button', { class: 'button primary', type: 'button', click: () => create(reload) }, 'Create…')),
+        button('Create…', () => create(reload), 'primary')),
       list,
     );
   },

@@ -1,16 +1,15 @@
 // Which group of the drive the members of a provider's group join.
 
-import { VERBATIM, cancelButton, field, form, nameField, openDialog, submit } from '../../../../shared/forms.js';
+import { VERBATIM, button, cancelButton, field, form, nameField, openDialog,
+  submit } from '../../../../shared/forms.js';
 import * as api from '../../../api.js';
-import { el, table } from '../../../dom.js';
+import { el, pill, table } from '../../../dom.js';
 
 export function groupsCard(provider, tools) {
-  const target = ({ Group, IsDecided }) =>
-    Group ?? el('span', { class: 'pill faint' }, IsDecided ? 'Ignored' : 'None yet');
+  const target = ({ Group, IsDecided }) => Group ?? pill(IsDecided ? 'Ignored' : 'None yet', 'faint');
   return el('section', { class: 'card' },
     el('div', { class: 'head' }, el('h2', {}, `Groups of ${provider.Name}`),
-      el('button', { type: 'button', class: 'button small', click: () => choose(provider, {}, tools) },
-        'Add a group')),
+      button('Add a group', () => choose(provider, {}, tools), 'small')),
     table(`Groups of ${provider.Name}`, [
       { title: 'At the provider', kind: 'words', cell: ({ Name }) => Name },
       { title: 'People', kind: 'number', cell: ({ People }) => People },
@@ -19,13 +18,7 @@ export function groupsCard(provider, tools) {
         title: 'Actions',
         spoken: true,
         kind: 'actions',
-        cell: (row) =>
-          el('button', {
-            class: 'button small',
-            type: 'button',
-            'aria-label': `Choose: ${row.Name}`,
-            click: () => choose(provider, row, tools),
-          }, 'Choose'),
+        cell: (row) => button('Choose', () => choose(provider, row, tools), 'small', row.Name),
       },
     ], provider.groups, 'Groups appear here when their members sign in.'),
     provider.groups.some(({ IsDecided }) => !IsDecided) && el('p', { class: 'hint' }, 'A sign-in creates no group '

@@ -1,10 +1,10 @@
 // The people of a provider: those who wait for a link to an account, and those who have one.
 
-import { cancelButton, confirmAction, field, form, openDialog, submit } from '../../../../shared/forms.js';
+import { button, cancelButton, confirmAction, field, form, openDialog, submit } from '../../../../shared/forms.js';
 import { faceTile } from '../../../../shared/icons.js';
 import { peoplePicker } from '../../../../shared/people-picker.js';
 import * as api from '../../../api.js';
-import { card, el, facts, nameCell, table } from '../../../dom.js';
+import { card, el, facts, nameCell, pill, table } from '../../../dom.js';
 import { ago, plural } from '../../../format.js';
 
 const MAX_ROWS = 200; // the search finds the others
@@ -16,8 +16,7 @@ const personColumn = {
     nameCell(faceTile(titleOf(person)), titleOf(person),
       [person.Name, person.Email !== person.Name && person.Email].filter(Boolean).join(' · ')),
 };
-const action = (label, person, click) =>
-  el('button', { class: 'button small', type: 'button', 'aria-label': `${label}: ${titleOf(person)}`, click }, label);
+const action = (label, person, click) => button(label, click, 'small', titleOf(person));
 
 /** False if no person waits. */
 export function waitingCard(provider, tools) {
@@ -99,7 +98,7 @@ export function linkedCard({ Kind, Name, people }, { notify, reload }) {
       cell: ({ SignedInAt, IsPaused }) => [
         ago(SignedInAt),
         ' ',
-        IsPaused && el('span', { class: 'pill warm' }, 'Paused'),
+        IsPaused && pill('Paused', 'warm'),
       ],
     },
     {
