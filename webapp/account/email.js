@@ -26,7 +26,7 @@ export function forgottenPasswordForm() {
     el('p', { class: 'note' }, el('a', { href: '#' }, t('Back to signing in'))));
 }
 
-/** The part of the view Security. */
+/** The part of the view "Account and password". */
 export async function emailSection(session, reload) {
   const { Email, HasPassword } = await send('GET', drive('account'));
   return HasPassword

@@ -17,8 +17,8 @@ import { apps } from './views/apps.js';
 import { devices } from './views/devices.js';
 import { groups } from './views/groups.js';
 import { notifications } from './views/notifications.js';
-import { review } from './views/review.js';
 import { security } from './views/security.js';
+import { securityCheck } from './views/security-check.js';
 import { storage } from './views/storage.js';
 import { webhooks } from './views/webhooks.js';
 
@@ -30,7 +30,18 @@ import { webhooks } from './views/webhooks.js';
  *   Promise<import('../shared/dom.js').Content>} build
  */
 
-const VIEWS = new Map(Object.entries({ storage, groups, devices, notifications, security, review, apps, webhooks }));
+const VIEWS = new Map(
+  Object.entries({
+    storage,
+    groups,
+    devices,
+    notifications,
+    security,
+    'security-check': securityCheck,
+    apps,
+    webhooks,
+  }),
+);
 // The only allowed redirect targets after a sign-in.
 const BACK = /^#back\/(view\/[0-9a-f-]*|drive\/.*|admin\/|index\.php\/f\/\d+)?$/i;
 const byId = (id) => document.getElementById(id);

@@ -1,4 +1,4 @@
-// Sets up a second factor: in a dialog of the view Security, or as the only page of a person who must have one.
+// Sets up a second factor: in a dialog of the account page, or as the only page of a person who must have one.
 
 import { driveName } from '../shared/brand.js';
 import { el } from '../shared/dom.js';
@@ -24,7 +24,7 @@ export async function requiredFactor(done) {
     steps);
 }
 
-/** The part of the view Security; nothing for a person who signs in only at a provider. */
+/** The part of the view "Account and password"; nothing for a person who signs in only at a provider. */
 export async function factorSection(reload) {
   const { CreatedAt, RecoveryCodesLeft, IsAvailable } = await send('GET', FACTOR);
   const left = t('{count, plural, one {# recovery code is left.} other {# recovery codes are left.}}', {

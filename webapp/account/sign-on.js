@@ -14,7 +14,7 @@ export const signOnFailure = ({ message }, place) =>
   pageCard(t('You are not signed in'), sentence(message), signOnForm(t('Try again'), place),
     el('p', { class: 'note' }, el('a', { href: '#' }, t('Back to the sign-in page'))));
 
-/** The part of the view Security that stands in place of the password. */
+/** The part of the view "Account and password" that stands in place of the password. */
 export function providerSection({ Oidc, Ldap, OwnProvider }) {
   const name = OwnProvider === 'oidc' ? Oidc : Ldap;
   const text = name

@@ -68,8 +68,8 @@ async function start(file, program, wantsToEdit) {
   const names = { name: file.Name, program: program.name };
   toast(
     isEditing
-      ? t('Opening “{name}” in {program} …', names)
-      : t('Opening “{name}” in {program}, only to read …', names),
+      ? t('Opening “{name}” in {program}…', names)
+      : t('Opening “{name}” in {program}, only to read…', names),
     {
       extra: button(t('Nothing opens?'), () => showHelp(program, address, isEditing), 'quiet long'),
     },

@@ -78,7 +78,7 @@ function askWhoKeeps(folder, members, memberRow) {
       el('p', {}, t('Links and shares in it go on if their owner keeps it. All others end, '
         + 'and those of a folder above no longer include it.')),
       spaceOf(folder).Quota !== null
-      && el('p', {}, t('It gets a quota of its own, with half of the group’s free room.')),
+      && el('p', {}, t('It gets a storage limit of its own, with half of the group’s free room.')),
     ], [cancelButton(dialog), submit(t('Restrict'))], async () => {
       if (picker.value()) {
         add(await picker.chosen()); // Enter after a typed name adds that member, and restricts nothing yet

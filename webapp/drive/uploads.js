@@ -240,7 +240,7 @@ function picker(attributes, receive) {
 
 function statusOf(group) {
   if (group.some(({ state, waiting }) => state === 'busy' && waiting)) {
-    return t('Trying again …');
+    return t('Trying again…');
   }
   if (group.filter(isUnfinished).every(({ state }) => state === 'asking')) {
     return t('Waiting for your answer');

@@ -46,7 +46,7 @@ async function contentOf(file, signal) {
 }
 
 const progress = () =>
-  el('p', { class: 'no-preview', role: 'status' }, t('Preparing the preview …'),
+  el('p', { class: 'no-preview', role: 'status' }, t('Preparing the preview…'),
     el('progress', { 'aria-label': t('Preparing the preview') }));
 
 const placeholder = (reason) => el('p', { class: 'no-preview' }, icon('file'), reason);

@@ -61,7 +61,7 @@ const BY_TYPE = {
   'upload-locked': () => t('This file is being uploaded already. Wait until that has finished.'),
   'file-locked': () => t('Another person or a program has locked this. Try again later.'),
   'rate-limited': () => t('You have uploaded too much without an account. Sign in, or try again later.'),
-  'locked-out': () => t('There were too many attempts. Wait a few minutes, and try again.'),
+  'locked-out': () => t('Too many attempts. Wait a few minutes, then try again.'),
   'provider-failed': (values) =>
     t('Single sign-on has failed. Try again, and tell an administrator if the error lasts: {detail}', values),
   busy: () => t('The server is busy. Try again in a moment.'),
@@ -73,8 +73,7 @@ const BY_TYPE = {
   'store-unavailable': unreachable,
   'outcome-unknown': () => t('Your change may not have been saved. Repeat it.'),
   'store-full': () => t('A store is full. Make room there, or add another one.'),
-  'quota-exceeded': () =>
-    t('This does not fit into the quota. Delete files, or ask an administrator for more storage.'),
+  'quota-exceeded': () => t('This exceeds the storage limit. Delete files, or ask an administrator for more storage.'),
   'no-free-slot': () => t('The server is full. Ask an administrator to make room.'),
 };
 
@@ -111,7 +110,7 @@ const BY_REASON = {
     t('There are as many files, folders and versions as the drive allows. Delete some and empty the trash, '
       + 'or ask an administrator.'),
   'unfinished-uploads': () =>
-    t('Unfinished uploads fill the quota. Discard some in your account, or wait until they have ended.'),
+    t('Unfinished uploads fill the storage. Discard some in your account, or wait until they have ended.'),
   'too-many': (values) => t('The limit of {limit} has been reached. Remove some first.', values),
   'locked-by-you': (values) =>
     t('You have locked “{name}”, or have it open in a program. Close it there, or unlock it.', values),

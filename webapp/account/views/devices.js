@@ -29,7 +29,7 @@ export const devices = {
     return [
       head(t('Devices'), t('Keep a folder on your computer in sync, and upload the photos of your phone.')),
       all.length > 0
-      && section(sectionHead(t('Your devices'), t('Disconnect a device that you have lost, or do not recognize.')),
+      && section(sectionHead(t('Your devices'), t('Disconnect a device that you have lost, or do not recognise.')),
         el('ul', { class: 'rows' }, all.map((one) => deviceRow(one, reload)))),
       instructions(() => showCode(session.Account, reload)),
       section(

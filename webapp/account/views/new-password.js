@@ -7,8 +7,8 @@ import { send } from '../../shared/http.js';
 import { rich, t } from '../../shared/language.js';
 import { allEntries } from '../../shared/paging.js';
 import { head } from '../../shared/parts.js';
-import { credentialTitle } from '../../shared/review-entries.js';
-import { removeEntries } from '../../shared/review.js';
+import { credentialTitle } from '../../shared/security-check-entries.js';
+import { removeEntries } from '../../shared/security-check.js';
 import { tickList } from '../../shared/ticks.js';
 import { emailSection } from '../email.js';
 import { factorSection } from '../second-factor.js';
@@ -33,8 +33,8 @@ export async function afterNewPassword(session, reload) {
       t('Your other browsers are signed out. Your devices, keys and links keep working.'),
       el('a', { class: 'button primary', href: '../drive/' }, t('Go to your files'))),
     el('section', { class: 'card stack' }, el('h2', {}, t('Could another person have known your old password?')),
-      el('p', {}, rich('Then end what you do not recognize on this page, and <a>check your links and shares</a>. '
-        + 'Otherwise there is nothing to do.', { a: (...text) => el('a', { href: '#review' }, text) })),
+      el('p', {}, rich('Then end what you do not recognise on this page, and <a>check your links and shares</a>. '
+        + 'Otherwise there is nothing to do.', { a: (...text) => el('a', { href: '#security-check' }, text) })),
       items.length > 0 ? endingForm(items, reload) : el('p', { class: 'soft' }, t('You have no devices or keys.'))),
     factor,
     email,

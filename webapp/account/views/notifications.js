@@ -69,5 +69,5 @@ function delivery({ HasMailServer, Email }) {
     ? t('E-mails go to {email}. Each sums up what is new, and you get at most six a day, apart from alerts.', {
       email: Email,
     })
-    : t('You get no e-mail at present, because your account has no address. Add one under Security.');
+    : t('You get no e-mail at present, because your account has no address. Add one under “Account and password”.');
 }

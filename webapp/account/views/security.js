@@ -22,7 +22,7 @@ const SESSIONS = drive('account/sessions');
 
 /** @type {import('../main.js').View} */
 export const security = {
-  title: t('Security'),
+  title: t('Account and password'),
   icon: 'lock',
   async build({ session, reload }) {
     if (location.hash === NEW_PASSWORD) {
@@ -36,7 +36,7 @@ export const security = {
     ]);
     sessions.sort((one, other) => other.IsCurrent - one.IsCurrent);
     return [
-      head(t('Security'), t('You sign in as {name}.', { name: session.Account })),
+      head(t('Account and password'), t('You sign in as {name}.', { name: session.Account })),
       signOn.OwnProvider
         ? providerSection(signOn)
         : section(
@@ -47,7 +47,7 @@ export const security = {
       email,
       section(
         sectionHead(t('Where you are signed in'),
-          t('If you do not recognize one of these, sign it out and change your password.')),
+          t('If you do not recognise one of these, sign it out and change your password.')),
         el('ul', { class: 'rows' }, sessions.map((one) => sessionRow(one, reload))),
       ),
     ];
@@ -64,7 +64,7 @@ function changePassword(session) {
     el('p', { class: 'soft' }, t('If you have a second factor, you then sign in again with the new password.')),
   ], [cancelButton(dialog), submit(t('Save password'))], async ({ old, password }) => {
     await send('PUT', drive('account/password'), { OldPassword: old, Password: password })
-      .catch(withMessages({ 403: t('That is not your current password. Try again.'), 429: LOCKED_OUT }));
+      .catch(withMessages({ 403: t('That is not your password. Try again.'), 429: LOCKED_OUT }));
     // This session has ended too. If the sign-in fails, or needs a code, the page shows its form.
     await signIn(session.Account, password).catch(() => {});
     dialog.close();

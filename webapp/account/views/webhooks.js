@@ -51,7 +51,7 @@ export const webhooks = {
     const failure = el('p', { class: 'notice', role: 'alert', hidden: true });
     const stop = poll(refresh, INTERVAL, (error) => {
       failure.hidden = error === null;
-      failure.textContent = error && `${t('This page is not up to date.')} ${sentence(error.message)}`;
+      failure.textContent = error && `${t('This may be out of date.')} ${sentence(error.message)}`;
       if (!list.isConnected) {
         stop();
       }

@@ -100,13 +100,13 @@ export class Editor {
   }
 
   async #write() {
-    this.#status.textContent = t('Saving …');
+    this.#status.textContent = t('Saving…');
     const { name } = this.#file;
     try {
       await this.#file.save(this.#area.value, ({ waiting }) => {
         this.#status.textContent = waiting
-          ? [t('Not saved yet.'), waiting.reason, t('Trying again …')].join(' ')
-          : t('Saving …');
+          ? [t('Not saved yet.'), waiting.reason, t('Trying again…')].join(' ')
+          : t('Saving…');
       });
       this.#notice.textContent = this.#file.name === name
         ? ''

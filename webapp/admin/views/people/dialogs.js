@@ -11,7 +11,7 @@ import { quotaField, quotaOf } from '../../quota.js';
 import { showClients } from './clients.js';
 import { administratorOption, displayNameField, removeFactor, resetPassword } from './invite.js';
 import { leave } from './leave.js';
-import { lock, review, undoChanges, unlock } from './lock.js';
+import { checkAccount, lock, undoChanges, unlock } from './lock.js';
 
 export const titleOf = (account) => account.DisplayName || account.Name;
 
@@ -78,7 +78,7 @@ export async function edit(account, tools) {
     && el('fieldset', {}, el('legend', {}, 'After a break-in'),
       el('div', { class: 'row' },
         !disabled && (account.LockedAt ? button('Unlock…', instead(unlock)) : button('Lock…', instead(lock))),
-        button('Security check', instead(review)), button('Undo changes', instead(undoChanges)))),
+        button('Security check', instead(checkAccount)), button('Undo changes', instead(undoChanges)))),
   ], [
     !disabled && (isPerson
       ? button('Leaves…', instead(leave), 'quiet danger first', titleOf(account))

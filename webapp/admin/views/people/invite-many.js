@@ -35,7 +35,7 @@ export async function inviteMany({ reload }) {
     find(paste, '[name=list]').focus();
   };
   const preview = (people) => dialog.show(form([
-    el('p', {}, 'Check the names for signing in: they cannot be changed later. ',
+    el('p', {}, 'Check the names for signing in. ',
       isMailed ? 'People with an address get an e-mail.' : 'No mail server is set, so you get links to send.'),
     listOf(people),
     ...claim.fields,

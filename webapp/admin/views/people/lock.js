@@ -1,7 +1,7 @@
-// The dialogs for a break-in: lock an account, review what it has made, undo its changes, and unlock it.
+// The dialogs for a break-in: lock an account, check what it has made, undo its changes, and unlock it.
 
 import { button, cancelButton, confirmAction, doneButton, form, openDialog, submit } from '../../../shared/forms.js';
-import { reviewPanel } from '../../../shared/review.js';
+import { securityCheckPanel } from '../../../shared/security-check.js';
 import { openUndo } from '../../../shared/rewind/undo.js';
 import * as api from '../../api.js';
 import { el } from '../../dom.js';
@@ -17,19 +17,19 @@ export function lock(account, tools) {
   ];
   confirmAction(`Lock ${DisplayName}?`, text, 'Lock', async () => {
     await api.post(`accounts/${Name}/lock`);
-    tools.attempt(() => openReview(`${DisplayName} is locked`, { account: Name }, tools));
+    tools.attempt(() => openSecurityCheck(`${DisplayName} is locked`, { account: Name }, tools));
     await tools.reload();
   });
 }
 
-export const review = ({ Name, DisplayName, LockedAt }, tools) =>
-  openReview(`Security check of ${DisplayName}`, { account: Name }, tools, LockedAt);
+export const checkAccount = ({ Name, DisplayName, LockedAt }, tools) =>
+  openSecurityCheck(`Security check of ${DisplayName}`, { account: Name }, tools, LockedAt);
 
 export const undoChanges = ({ Name }) => openUndo({ actor: Name });
 
-/** Shows a `reviewPanel` of {account} or {credential} in a dialog, which leads on to the undo. */
-export async function openReview(title, subject, { reload }, lockedAt) {
-  const panel = await reviewPanel(subject, lockedAt);
+/** Shows a `securityCheckPanel` of {account} or {credential} in a dialog, which leads on to the undo. */
+export async function openSecurityCheck(title, subject, { reload }, lockedAt) {
+  const panel = await securityCheckPanel(subject, lockedAt);
   const dialog = openDialog(title);
   dialog.closed.then(reload);
   const undo = () => {
@@ -43,7 +43,7 @@ export async function openReview(title, subject, { reload }, lockedAt) {
 }
 
 export async function unlock({ Name, DisplayName, Provider, LockedAt }, { reload }) {
-  const panel = await reviewPanel({ account: Name }, LockedAt);
+  const panel = await securityCheckPanel({ account: Name }, LockedAt);
   const dialog = openDialog(`Unlock ${DisplayName}`);
   dialog.closed.then(reload);
   dialog.show(el('p', {}, 'First remove what an intruder has made: all links that are left work again.'), panel,

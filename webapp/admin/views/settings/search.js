@@ -45,6 +45,6 @@ function figures({ HasTrigramIndex, Indexed, Waiting, Failed, Bytes, FullSpaces 
     ['Files waiting', unlessZero(Waiting)],
     ['Files without readable text', unlessZero(Failed)],
     ['Size', Indexed > 0 ? bytes(Bytes) : null],
-    ['Index full; a larger quota helps', FullSpaces.join(', ') || null],
+    ['Index full; a higher storage limit helps', FullSpaces.join(', ') || null],
   ]);
 }

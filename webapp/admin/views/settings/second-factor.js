@@ -16,7 +16,7 @@ export const secondFactor = {
       option(label, { type: 'radio', name: 'required', value, checked: RequiredFor === value }, hint);
     const choices = form([
       el('fieldset', {}, el('legend', {}, 'Who must have a second factor?'),
-        choice('nobody', 'Nobody', 'People can set one up on their account page, under Security.'),
+        choice('nobody', 'Nobody', 'People can set one up under “Account and password”.'),
         choice('administrators', 'Administrators', ready(people.filter((one) => one.IsAdministrator))),
         choice('everybody', 'Everybody', ready(people))),
       el('p', { class: 'hint' }, 'People who lack a required factor, including you, can only set it up. App '

@@ -7,7 +7,7 @@ import * as api from '../../api.js';
 import { confirmByTyping } from '../../confirm.js';
 import { card, el, intro, pill, table } from '../../dom.js';
 import { ago, at } from '../../format.js';
-import { openReview } from '../people/lock.js';
+import { openSecurityCheck } from '../people/lock.js';
 
 export const tokens = {
   title: 'Tokens',
@@ -28,8 +28,8 @@ export const tokens = {
         offerUndo(row.Id, row.Name);
       }
     };
-    const review = ({ Id, Name }) =>
-      attempt(() => openReview(`Security check of ${Name}`, { credential: Id }, { reload }));
+    const check = ({ Id, Name }) =>
+      attempt(() => openSecurityCheck(`Security check of ${Name}`, { credential: Id }, { reload }));
     const action = (label, row, act) =>
       el('button', {
         class: 'button small',
@@ -53,7 +53,7 @@ export const tokens = {
         cell: (row) => [
           row.UsedAt && undoIcon(row.Id, row.Name),
           ' ',
-          action('Check', row, review),
+          action('Check', row, check),
           ' ',
           action('Revoke', row, revoke),
         ],

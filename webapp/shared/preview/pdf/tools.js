@@ -29,7 +29,7 @@ export function tools(pages, mayPrint, signal) {
     if (!printButton.ariaBusy) {
       printButton.ariaBusy = 'true';
       status.textContent = await print(pages, (page) => {
-        status.textContent = t('Preparing page {number} of {count} for printing …', {
+        status.textContent = t('Preparing page {number} of {count} for printing…', {
           number: page,
           count: pages.count,
         });

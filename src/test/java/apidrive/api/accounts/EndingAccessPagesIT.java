@@ -58,7 +58,7 @@ class EndingAccessPagesIT extends OwnNodePageFixture {
         String own = createLink(enzo, "enzo/");
         String stolen = createLink(thief, "enzo/");
         thief.ok("DELETE", "/api/drive/session");
-        openAs("enzo", "/account/#review");
+        openAs("enzo", "/account/#security-check");
 
         browser.clickOn("[name=maker] [value*='App password']");
         browser.tick("Link to all files");
@@ -71,7 +71,7 @@ class EndingAccessPagesIT extends OwnNodePageFixture {
     @Test
     void the_review_shows_what_it_could_not_remove() {
         invite(admin, "ines").ok("PUT", "/api/drive/account/email", "Email", "ines@example.org", "Password", PASSWORD);
-        openAs("ines", "/account/#review");
+        openAs("ines", "/account/#security-check");
 
         browser.tick("E-mail address");
         removeSelected("Removed 0 of 1");

@@ -160,7 +160,7 @@ class AccountPagesIT extends OwnNodePageFixture {
         assertThat(call(token, "GET", "account", null).status()).isEqualTo(200);
         browser.click("Delete: " + MARKUP);
         browser.click("Delete");
-        browser.click("Security");
+        browser.click("Account and password");
         assertThat(call(token, "GET", "account", null).status()).isEqualTo(401);
 
         browser.awaitText("This browser");
@@ -188,7 +188,7 @@ class AccountPagesIT extends OwnNodePageFixture {
                     .lifecycleConfiguration(configuration -> configuration.rules(rule)));
             Awaitility.await().until(() -> s3.client().listObjectsV2(list -> list.bucket("logs")).keyCount() == 0);
         }
-        open("/account/#review");
+        open("/account/#security-check");
         browser.type("name", "lena", Keys.TAB, TestAccounts.PASSWORD, Keys.ENTER);
         browser.tick("Lifecycle rules of lena/logs");
         browser.click("Remove selected");

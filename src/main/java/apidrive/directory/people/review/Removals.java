@@ -45,7 +45,7 @@ public record Removals(Directory directory, Database database, Shares shares, St
     /** Removes a grant that is in a review of the caller. Throws FORBIDDEN, and what the operation throws. */
     void remove(ReviewItem item, Caller caller) {
         if (BY_ADMINISTRATORS.contains(item.kind()) && !caller.isAdministrator()) {
-            throw FORBIDDEN.because("change this under Security on your account page, or ask an administrator");
+            throw FORBIDDEN.because("change this under 'Account and password', or ask an administrator");
         }
         Audit.Actor actor = caller.actor();
         if (item.kind() == OriginKind.PROVIDER || item.kind() == OriginKind.SECOND_FACTOR) {

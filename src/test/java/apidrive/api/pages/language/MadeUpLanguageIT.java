@@ -123,7 +123,7 @@ class MadeUpLanguageIT extends OwnNodePageFixture {
         "/account/#webhooks > New webhook",
         "/account/#notifications",
         "/account/#security > Change password > Escape > Set up",
-        "/account/#review"})
+        "/account/#security-check"})
     void the_pages_of_a_person_are_translated_and_fit(String tour) {
         if (browser.driver.manage().getCookies().isEmpty()) {
             browser.open(node.uri("/account/"));

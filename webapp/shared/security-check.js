@@ -1,4 +1,5 @@
-// The review: lists what an account or credential has made since a date, and removes what is ticked.
+// The security check: lists what an account or credential has made since a date, and removes what is ticked. Its
+// routes are below /api/drive/review.
 
 import { learnNames } from './display-names.js';
 import { el } from './dom.js';
@@ -7,7 +8,7 @@ import { confirmAction, errorLine, field, form, select, submit } from './forms.j
 import { drive, send } from './http.js';
 import { t } from './language.js';
 import { allEntries, batches } from './paging.js';
-import { describe, makerOf } from './review-entries.js';
+import { describe, makerOf } from './security-check-entries.js';
 import { tickList } from './ticks.js';
 
 const DAYS = 7; // that the list goes back at first
@@ -15,14 +16,14 @@ const MAX_IDS = 200; // that the server takes in one request
 
 const isShare = ({ Kind }) => Kind === 'share';
 
-/** Removes at most 200 entries of the review. Resolves with the {Id, Detail} of each that stays. */
+/** Removes at most 200 entries of the security check. Resolves with the {Id, Detail} of each that stays. */
 export const removeEntries = async (Ids) => (await send('POST', drive('review/remove'), { Ids })).Failed;
 
 /**
- * Resolves with the review of {account} or {credential}; with neither, of the caller's account. It begins a week
- * before `lockedAt`, or before today.
+ * Resolves with the security check of {account} or {credential}; with neither, of the caller's account. It begins
+ * a week before `lockedAt`, or before today.
  */
-export async function reviewPanel(subject, lockedAt) {
+export async function securityCheckPanel(subject, lockedAt) {
   const since = field(t('Made since'), {
     name: 'since',
     type: 'date',

@@ -3,10 +3,10 @@
 import { el } from '../../shared/dom.js';
 import { t } from '../../shared/language.js';
 import { head } from '../../shared/parts.js';
-import { reviewPanel } from '../../shared/review.js';
+import { securityCheckPanel } from '../../shared/security-check.js';
 
 /** @type {import('../main.js').View} */
-export const review = {
+export const securityCheck = {
   title: t('Security check'),
   icon: 'info',
   async build() {
@@ -16,7 +16,7 @@ export const review = {
         ' ',
         el('a', { href: '../docs/administer/break-in.html' }, t('Read the guide')),
       ]),
-      el('section', { class: 'card' }, await reviewPanel({})),
+      el('section', { class: 'card' }, await securityCheckPanel({})),
     ];
   },
 };

@@ -1,4 +1,4 @@
-// Describes the entries of the review.
+// Describes the entries of the security check.
 
 import { displayName, placeOf } from './display-names.js';
 import { dayAndTime } from './format.js';
@@ -146,7 +146,7 @@ const KINDS = {
 export const makerOf = ({ CreatedBy, CredentialKind, CredentialName }) =>
   `${displayName(CreatedBy)} · ${credentialTitle(CredentialKind, CredentialName)}`;
 
-/** Returns an entry as an item of a `tickList`, with its `id`. `since` is the Date at which the review begins. */
+/** Returns an entry as an item of a `tickList`, with its `id`. `since` is the Date at which the check begins. */
 export function describe(entry, since) {
   const [label, details, removal] = KINDS[entry.Kind](entry, since);
   const made = t('Made {time} by {maker}', { time: dayAndTime(entry.CreatedAt), maker: makerOf(entry) });
