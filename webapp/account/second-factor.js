@@ -40,7 +40,7 @@ export async function factorSection(reload) {
   return (IsAvailable || CreatedAt)
     && section(sectionHead(t('Second factor'), text,
       CreatedAt
-        ? el('div', { class: 'factor-actions' }, button(t('New recovery codes'), () => renewCodes(reload)),
+        ? el('div', { class: 'buttons' }, button(t('New recovery codes'), () => renewCodes(reload)),
           button(t('Remove'), () => remove(reload), '', t('Second factor')))
         : button(t('Set up'), () => setUpInDialog(reload), '', t('Second factor'))));
 }

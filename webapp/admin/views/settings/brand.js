@@ -47,7 +47,7 @@ function brandForm(saved, preview) {
   const fields = form([
     field('Name', { name: 'Name', value: saved.Name, maxlength: 64, placeholder: DEFAULT_NAME, autocomplete: 'off' }),
     el('div', { class: 'labelled' }, 'Logo',
-      el('div', { class: 'logo-buttons' }, button('Choose a logo', () => file.click()), removal, file),
+      el('div', { class: 'buttons' }, button('Choose a logo', () => file.click()), removal, file),
       el('small', {}, 'A PNG, JPEG or SVG file. It may be wide.')),
     field('Colour', { name: 'Colour', type: 'color', value: saved.Colour ?? DEFAULT_COLOUR },
       'Links and buttons get a darker or lighter shade of it if they would be hard to read.'),
