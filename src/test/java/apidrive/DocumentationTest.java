@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class DocumentationTest {
     private static final Path PAGES = Path.of("src/site/markdown");
     private static final int MAX_WORDS_OF_A_GUIDE = 900;
+    private static final int MAX_WORDS_OF_ALL_GUIDES = 30_000;
     private static final int MAX_LINES_OF_A_RELEASE = 25;
     private static final Pattern LINK = Pattern.compile("(?:href|src)=\"(?!https?:)([^\"#]*)#?([^\"]*)\"");
     /** A page as the product or a script names it, such as {@code docs/use/trash.html#empty-it}. */
@@ -69,6 +70,15 @@ class DocumentationTest {
         assertThat(sections("start", "use", "administer", "operate")).isNotEmpty().allSatisfy(page ->
                 assertThat(Files.readString(page).split("\\s+").length).as("words of %s", page)
                         .isLessThanOrEqualTo(MAX_WORDS_OF_A_GUIDE));
+    }
+
+    @Test
+    void the_guides_together_have_at_most_30_000_words() throws IOException {
+        int words = 0;
+        for (Path page : sections("start", "use", "administer", "operate")) {
+            words += Files.readString(page).split("\\s+").length;
+        }
+        assertThat(words).isLessThanOrEqualTo(MAX_WORDS_OF_ALL_GUIDES);
     }
 
     @Test
