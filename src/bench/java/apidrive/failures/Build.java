@@ -17,7 +17,7 @@ import java.util.zip.ZipInputStream;
 record Build(Path war, String help) {
     private static final int HELP_SECONDS = 60;
     private static final Pattern OWN_CLASSES = Pattern.compile("WEB-INF/lib/apidrive-[^/]*\\.jar");
-    private static final Pattern MIGRATION = Pattern.compile("db-migrations/node/V[^/]*");
+    private static final Pattern MIGRATION = Pattern.compile("db-migrations/node/[BV][^/]*");
 
     /** Runs the WAR to get its help text, using a temporary file in {@code folder}. */
     static Build of(Path war, Path folder) throws Exception {

@@ -18,6 +18,7 @@ import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.flywaydb.core.api.migration.baseline.BaselineMigrationConfigurationExtension;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +37,8 @@ public record Migrations(Schema schema, List<String> locations) {
     private static final java.util.logging.Logger FLYWAY = java.util.logging.Logger.getLogger("org.flywaydb");
     /** Makes a target of Flyway include all files of a version; with "?", it need not name an existing file. */
     private static final String LAST_PART = ".999?";
+    /** A prefix that no file has. */
+    private static final String NO_FILES = "none";
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
     /** Another node's migration may take hours, but a frozen node must not keep its locks. */
     private static final String TAKE_TURN = """
@@ -106,11 +109,17 @@ public record Migrations(Schema schema, List<String> locations) {
         });
     }
 
-    /** Runs the migrations up to {@code version} in the open transaction of {@code owner}, without the grants. */
+    /**
+     * Runs the migrations up to {@code version} in the open transaction of {@code owner}, without the grants. Begins
+     * with version 1, because Flyway would choose the baseline even if that is newer than the target.
+     */
     public void applyUpTo(Connection owner, int version) throws SQLException {
         requireMayMigrate(owner);
-        withFlyway(owner, settings ->
-                settings.target(version + LAST_PART).repeatableSqlMigrationPrefix("none").load().migrate());
+        withFlyway(owner, settings -> {
+            settings.getConfigurationExtension(BaselineMigrationConfigurationExtension.class)
+                    .setBaselineMigrationPrefix(NO_FILES);
+            return settings.target(version + LAST_PART).repeatableSqlMigrationPrefix(NO_FILES).load().migrate();
+        });
     }
 
     /** Returns the version that these migrations lead to. Flyway needs a connection for that, to any database. */

@@ -4,8 +4,9 @@ package apidrive.common.sql;
  * The two schemas, each with migrations of its own in {@code db-migrations}. They may be in one database, but no
  * foreign key, statement or transaction touches both.
  *
- * <p>Version 1 has one file for each subject, which Flyway numbers 1.01, 1.02 and so on. The version of a schema is
- * the number before the dot.
+ * <p>A new schema is created by one file, the baseline, whose name begins with B. The migrations in {@code from-rc1}
+ * lead to the same schema from version 1, that of 1.0.0-rc.1. That has one file for each subject, which Flyway numbers
+ * 1.01, 1.02 and so on. The version of a schema is the number before the dot.
  */
 public enum Schema {
     /** The chunks and the state of one node. */

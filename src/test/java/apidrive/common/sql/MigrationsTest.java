@@ -61,6 +61,14 @@ class MigrationsTest {
     }
 
     @Test
+    void refuses_a_migration_edited_after_it_ran() {
+        migrateLater("add", ADD_COLUMN);
+
+        assertThatThrownBy(() -> migrateLater("add", "SELECT 1"))
+                .isInstanceOf(IllegalStateException.class).hasMessageContaining("checksum");
+    }
+
+    @Test
     void a_running_node_goes_on_until_a_migration_shuts_it_out() {
         try (TestNode node = TestNode.start(database, Map.of())) {
             TestClient web = TestClient.of(node);

@@ -33,8 +33,8 @@ class ReleasedMigrationsTest {
         Map<Path, String> released = releasedIn(folder);
         int last = released.keySet().stream().mapToInt(ReleasedMigrationsTest::version).max().orElseThrow();
 
-        try (Stream<Path> files = Files.list(folder)) {
-            assertThat(files.filter(file -> file.getFileName().toString().startsWith("V")))
+        try (Stream<Path> files = Files.walk(folder)) {
+            assertThat(files.filter(file -> file.getFileName().toString().matches("[BV].*")))
                     .allMatch(file -> released.containsKey(file) || version(file) > last);
         }
     }

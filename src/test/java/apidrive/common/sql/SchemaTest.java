@@ -153,14 +153,6 @@ class SchemaTest {
     }
 
     @Test
-    void refuses_a_migration_edited_after_it_ran() {
-        database.execute("UPDATE apidrive.flyway_schema_history SET checksum = 1 WHERE version = '1.01'");
-
-        assertThatThrownBy(() -> Migrations.of(Schema.NODE).migrate(database.owner(), database.runner()))
-                .isInstanceOf(IllegalStateException.class).hasMessageContaining("checksum");
-    }
-
-    @Test
     void nodes_that_migrate_one_database_at_once_take_turns() throws Exception {
         useEmpty();
         ExecutorService nodes = Executors.newFixedThreadPool(4);
@@ -178,7 +170,7 @@ class SchemaTest {
         nodes.shutdown();
 
         assertThat(database.number(
-                "SELECT count(*) FROM apidrive.flyway_schema_history WHERE version = '1.01'")).isOne();
+                "SELECT count(*) FROM apidrive.flyway_schema_history WHERE type = 'SQL_BASELINE'")).isOne();
         assertThat(database.number("SELECT count(*) FROM apidrive.node")).isOne();
     }
 
