@@ -91,8 +91,8 @@ public final class PageScanJob implements Job {
 
     private void scan(ServerRun run) {
         try (Connection server = run.connect(TIMEOUT_SECONDS)) {
+            PageScan.prepare(server);  // in each step, because a standby may be promoted during a pass
             if (pass.filter(begun -> begun.run().equals(run)).isEmpty()) {
-                PageScan.prepare(server);
                 pass = Optional.of(new Pass(run, new PageScan(server), nanos.getAsLong()));
             }
             pass.get().scan().step(server);

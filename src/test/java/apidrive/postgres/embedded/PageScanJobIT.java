@@ -74,6 +74,18 @@ class PageScanJobIT {
         assertThat(job.pages()).isEqualTo(Pages.DAMAGED);
     }
 
+    /** A standby cannot create the function, and may be promoted while its pass waits for it. */
+    @Test
+    void a_pass_that_began_without_its_function_creates_it_later() {
+        database.update("CREATE FUNCTION public.verify_pages() RETURNS void LANGUAGE sql AS ''");
+        job.step(Instant.EPOCH);
+        assertThat(job.failure()).isPresent();
+
+        database.update("DROP FUNCTION public.verify_pages");
+
+        assertThat(nextPass()).isEqualTo(Pages.VERIFIED);
+    }
+
     private Pages nextPass() {
         nanos += INTERVAL.toNanos();
         job.step(Instant.EPOCH);
