@@ -90,10 +90,14 @@ public final class FileImport {
 
     /**
      * Whether an account has imported files, and all are from an earlier home than the one that the uid has now.
-     * Nextcloud deletes a home with its owner, and the ids of its files only grow.
+     * Nextcloud deletes a home with its owner, and the ids of its files only grow. False if the home exists, but
+     * cannot be read.
      */
     public boolean hasFilesOfFormerOwner(Target target, String account, String uid) throws InterruptedException {
         Long top = homeTops.get(uid);
+        if (top == null && incompleteHomes.contains(uid)) {
+            return false;
+        }
         Collection<DriveEntry> imported = new DriveSpace(target, nextcloud.instance(), account,
                 new Names(Map.of(), Map.of())).read().imported().values();
         return !imported.isEmpty() && (top == null || imported.stream().flatMap(entry -> entry.origin().stream())

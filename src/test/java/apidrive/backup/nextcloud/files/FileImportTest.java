@@ -358,6 +358,7 @@ class FileImportTest {
         nextcloud.file(home + "diary", "private");
         nextcloud.importInto(node);
         nextcloud.sql("DELETE FROM oc_storages WHERE id = ?", "home::" + uid);
+        assertThat(nextcloud.run(node).err()).as("the home is still on the disk").doesNotContain("is not the one");
         nextcloud.delete(uid);
         assertThat(nextcloud.run(node).err()).as("before the first sign-in").contains("is not the one", uid);
 
