@@ -746,7 +746,8 @@ CREATE TABLE directory.session (
     file       bigint,
     file_name  text,
     seen_tag   text,
-    lock_token uuid
+    lock_token uuid,
+    file_space integer
 );
 
 -- Find the sessions of an account, and those to delete when their credential is deleted.
@@ -778,6 +779,7 @@ COMMENT ON COLUMN directory.session.request IS
     'Id in the first refresh token of a program that a person has allowed in a browser; null: another sign-in';
 COMMENT ON COLUMN directory.session.parent IS 'Session that has asked for the address of a file; null: none';
 COMMENT ON COLUMN directory.session.file IS 'Number of the only entry that the session may use; null for other kinds';
+COMMENT ON COLUMN directory.session.file_space IS 'Space of that entry; null for other kinds';
 COMMENT ON COLUMN directory.session.file_name IS 'Name of that file in the address; null for other kinds';
 COMMENT ON COLUMN directory.session.seen_tag IS
     'Hash of the bytes that the address has last read or written, and may replace; null: it cannot write';

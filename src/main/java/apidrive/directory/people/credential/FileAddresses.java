@@ -19,7 +19,6 @@ import apidrive.directory.base.path.EntryId;
 import apidrive.directory.base.path.FilePath;
 import apidrive.directory.base.right.Caller;
 import apidrive.directory.base.right.Right;
-import apidrive.directory.base.secret.Secret;
 import apidrive.directory.base.secret.TokenText;
 import apidrive.directory.files.lookup.FileLookup;
 import apidrive.directory.files.lookup.PathLookup;
@@ -37,9 +36,9 @@ public record FileAddresses(Database database) {
     private static final String IS_ENCRYPTED = "SELECT FROM directory.space WHERE space = ? AND key_id IS NOT NULL";
     private static final String INSERT = """
             INSERT INTO directory.session (id, hash, kind, account, credential, parent, provider, name, client,
-                                           user_agent, max_idle, ends_at, file, file_name, seen_tag)
+                                           user_agent, max_idle, ends_at, file_space, file, file_name, seen_tag)
             SELECT ?, ?, 'file', ?, maker.credential, parent, provider, ?, ?::cidr,
-                   user_agent, lifetime, LEAST(now() + lifetime, maker.ends_at), ?, ?, ?
+                   user_agent, lifetime, LEAST(now() + lifetime, maker.ends_at), ?, ?, ?, ?
               FROM (SELECT ?::interval) AS given (lifetime), (
                    SELECT NULL::uuid, id, provider, user_agent, NULL::timestamptz FROM directory.session
                     WHERE id = ?::uuid
@@ -48,7 +47,8 @@ public record FileAddresses(Database database) {
                    ) AS maker (credential, parent, provider, user_agent, ends_at)
             RETURNING ends_at""";
     private static final String FIND = """
-            SELECT id, hash, account, account.name, COALESCE(parent, credential) AS asker, file, file_name, seen_tag
+            SELECT id, hash, account, account.name, COALESCE(parent, credential) AS asker,
+                   file_space, file, file_name, seen_tag
               FROM directory.session JOIN directory.account USING (account)
              WHERE id = ? AND kind = 'file' AND ends_at > now() AND NOT is_disabled AND NOT is_paused""";
     private static final String SET_SEEN = "UPDATE directory.session SET seen_tag = ? WHERE id = ?";
@@ -82,15 +82,15 @@ public record FileAddresses(Database database) {
         caller.limit().requireNone();
         UUID account = caller.account()
                 .orElseThrow(() -> UNAUTHENTICATED.because("sign in with an account to get the address of a file"));
+        TokenText secret = TokenText.random();
         return database.inTransaction(connection -> {
             Found found = FileLookup.requireRead(connection, file, caller.withoutAdministration());
             if (file.isFolder() || Sql.exists(connection, IS_ENCRYPTED, found.space())) {
                 throw MALFORMED.because("only a file that is not encrypted can be opened in another program");
             }
-            TokenText secret = new TokenText(newId(found.space()), Secret.random());
             boolean isWritable = isWritingWanted && found.rights().has(Right.CHANGE);
             Instant endsAt = Sql.first(connection, INSERT, row -> Instants.instant(row, 1), secret.id(), secret.hash(),
-                    account, caller.name(), caller.client(), found.last(), file.name(),
+                    account, caller.name(), caller.client(), found.space(), found.last(), file.name(),
                     isWritable ? FileLookup.current(connection, found).object().tag() : null, LIFETIME.toString(),
                     caller.session().orElse(null), caller.credential().orElse(null))
                     .orElseThrow(() -> UNAUTHENTICATED.because("your session has ended; sign in again"));
@@ -146,17 +146,10 @@ public record FileAddresses(Database database) {
         database.update(sql, value, address.identity().requireSession());
     }
 
-    /** The id of an address ends with the number of its file's space. The rest is random. */
-    private static UUID newId(int space) {
-        UUID random = UUID.randomUUID();
-        return new UUID(random.getMostSignificantBits(), random.getLeastSignificantBits() << Integer.SIZE | space);
-    }
-
     private static Address address(ResultSet row) throws SQLException {
-        UUID id = row.getObject("id", UUID.class);
-        EntryId file = new EntryId((int) id.getLeastSignificantBits(), row.getLong("file"));
+        EntryId file = new EntryId(row.getInt("file_space"), row.getLong("file"));
         Identity identity = new Identity(row.getString("name"), Optional.of(row.getObject("account", UUID.class)),
-                false, Optional.of(id), Optional.empty());
+                false, Optional.of(row.getObject("id", UUID.class)), Optional.empty());
         return new Address(identity, row.getObject("asker", UUID.class), file, row.getString("file_name"),
                 Optional.ofNullable(row.getString("seen_tag")));
     }

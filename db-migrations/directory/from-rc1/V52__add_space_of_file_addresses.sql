@@ -1,4 +1,10 @@
--- Removes a column that nothing reads, and corrects comments that describe mechanisms which are gone.
+-- The address of a file gets its space, because a file in another space can have the same number. Also removes a
+-- column that nothing reads, and corrects comments that describe mechanisms which are gone.
+
+DELETE FROM directory.session WHERE kind = 'file';
+ALTER TABLE directory.session ADD file_space integer;
+
+COMMENT ON COLUMN directory.session.file_space IS 'Space of that entry; null for other kinds';
 
 ALTER TABLE directory.dtfc_switch DROP disabled_at;
 
