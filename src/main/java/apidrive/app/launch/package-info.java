@@ -12,4 +12,3 @@
  * shell stops PostgreSQL ({@code PostgresGuard}).
  */
 package apidrive.app.launch;
-

@@ -7,4 +7,3 @@
  * folders, and that table only reveals mounts of other kinds.
  */
 package apidrive.backup.nextcloud.sharing;
-

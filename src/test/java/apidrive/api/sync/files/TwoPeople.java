@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import apidrive.api.sync.SyncApp;
-import apidrive.common.wire.Document;
 import apidrive.app.Shared;
 import apidrive.app.TestNode;
+import apidrive.common.wire.Document;
 import apidrive.testing.Reply;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestClient;
