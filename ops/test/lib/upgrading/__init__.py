@@ -1,0 +1,1 @@
+"""The parts of ops/test/upgrade-from-rc1."""
