@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
             KeysCommand.Retire.class})
 final class KeysCommand {
     /** Steps are classes, because the help would sort methods by name. */
-    private abstract static sealed class Step extends Subcommand {
+    abstract static sealed class Step extends Subcommand {
         @Option(names = "--without", paramLabel = "URL",
                 description = "A server that gets no new keys, because it is lost or expelled.")
         private List<String> without = new ArrayList<>();
