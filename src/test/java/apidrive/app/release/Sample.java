@@ -11,7 +11,8 @@ interface Sample {
     /** All samples, in the order in which they are stored and checked. */
     List<Sample> ALL = List.of(new AccountSample(), new FileSample(), new ObjectSample(), new BucketSample(),
             new ProtocolSample(), new EncryptionSample(), new ProviderSample(), new PieceSample(),
-            new BackupPlanSample(), new UnfinishedSample());
+            new BackupPlanSample(), new MountSample(), new IncidentSample(), new ImportSample(),
+            new BucketPolicySample(), new BrandSample(), new UnfinishedSample());
 
     void store(SampleDrive drive) throws IOException;
 

@@ -14,6 +14,10 @@ import apidrive.testing.TestFiles;
 /** Work that jobs have not finished: a rewind, and the deletion of chunks and pieces. */
 final class UnfinishedSample implements Sample {
     private static final String FILE = FILES + "rewound/file";
+    /** What a crash leaves while a piece is being written. */
+    private static final String INTERRUPTED_PIECE = """
+            INSERT INTO directory.piece_deletion (store, key, due_at)
+            SELECT store, gen_random_uuid(), now() FROM directory.piece LIMIT 1""";
 
     @Override
     public void store(SampleDrive drive) {
@@ -23,7 +27,8 @@ final class UnfinishedSample implements Sample {
         String object = TestFiles.storeObject(ada, "a deleted object".getBytes(UTF_8));
         ada.delete("/api/drive/object/" + object).ok();
         ada.delete(FILES + "coded/deleted").ok();
-        drive.runJobsUntil("SELECT FROM directory.piece_deletion", "trash", "piece-move", "piece-deletion");
+        drive.runJobsUntil("SELECT FROM directory.piece_set WHERE state = 'retired'", "trash", "piece-move");
+        drive.node().database().execute(INTERRUPTED_PIECE);
 
         ada.put(FILE, "right").is(201);
         Instant before = drive.node().now();
