@@ -804,15 +804,16 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.2.0</version>
         <executions>
-          <!-- Otherwise a build after an upgrade of Jetty would put both versions into the WAR -->
+          <!-- Otherwise the WAR would get two versions of Jetty after an upgrade, or a moved migration twice -->
           <execution>
-            <id>delete-jetty-of-last-build</id>
-            <phase>process-resources</phase>
+            <id>delete-copies-of-last-build</id>
+            <phase>generate-resources</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
+                <delete dir="${project.build.outputDirectory}/db-migrations"/>
                 <delete dir="${project.build.directory}/jetty"/>
                 <delete dir="${project.build.directory}/${project.build.finalName}/WEB-INF/jetty"/>
               </target>
