@@ -56,7 +56,8 @@ async function interact(request, response) {
 }
 
 const answer = provider.callback();
-createServer(async (request, response) => {
+// Node would close a connection after five idle seconds, perhaps just when a test sends a POST, which is not repeated.
+createServer({ keepAliveTimeout: 0 }, async (request, response) => {
   if (request.url === '/test') {
     const { people, ...faults } = await json(request);
     Object.assign(test, faults, { people: { ...test.people, ...people } });
