@@ -2742,21 +2742,22 @@ COMMENT ON FUNCTION directory.describe_entry(integer, bigint) IS
 -- Groups and shares have a name and a place of their own in each person's tree.
 
 CREATE TABLE directory.mount (
-    space       integer          NOT NULL REFERENCES directory.space ON DELETE CASCADE,
-    target      bigint           NOT NULL,
-    parent      bigint,
-    name        text COLLATE "C" NOT NULL CHECK (octet_length(name) BETWEEN 1 AND 1024 AND strpos(name, '/') = 0),
-    is_declined boolean          NOT NULL DEFAULT false,
-    ended_at    timestamptz,
-    path        text,
-    is_separate boolean          NOT NULL DEFAULT false,
+    space        integer          NOT NULL REFERENCES directory.space ON DELETE CASCADE,
+    target       bigint           NOT NULL,
+    parent       bigint,
+    name         text COLLATE "C" NOT NULL CHECK (octet_length(name) BETWEEN 1 AND 1024 AND strpos(name, '/') = 0),
+    is_declined  boolean          NOT NULL DEFAULT false,
+    ended_at     timestamptz,
+    path         text,
+    is_separate  boolean          NOT NULL DEFAULT false,
+    target_space integer          NOT NULL,
     PRIMARY KEY (space, target)
 );
 
 -- Finds the mount that has a name.
 CREATE UNIQUE INDEX mount_by_name ON directory.mount (space, name, COALESCE(parent, 0)) WHERE NOT is_declined;
 
--- Finds the outer group of a restricted folder.
+-- Finds the outer group of a restricted folder, and the mounts of a share that moves.
 CREATE INDEX mount_by_target ON directory.mount (target);
 
 COMMENT ON TABLE directory.mount IS
@@ -2771,6 +2772,7 @@ COMMENT ON COLUMN directory.mount.ended_at IS
 COMMENT ON COLUMN directory.mount.path IS 'Path at which a restricted folder was last seen; null for other mounts';
 COMMENT ON COLUMN directory.mount.is_separate IS
     'Whether a share is shown even if it is inside another share or a group of the person; set by an import';
+COMMENT ON COLUMN directory.mount.target_space IS 'Space of the target; follows when a share moves to another space';
 
 CREATE TABLE directory.former_mount_path (
     space   integer     NOT NULL REFERENCES directory.space ON DELETE CASCADE,
@@ -2904,7 +2906,7 @@ BEGIN
                 WHEN length(top.key) > 300 THEN left(top.key, 260) || right(top.key, 40) ELSE top.key END::text,
            top.created_at, found.key_id IS NOT NULL, total.bytes, total.files, total.tag, total.changed_at,
            target.space IS NOT NULL AND directory.has_waiting_rows(target.space)
-      FROM held FULL JOIN target ON target.entry = held.shown
+      FROM held FULL JOIN target ON target.space = held.target_space AND target.entry = held.shown
       LEFT JOIN LATERAL (SELECT name, key_id, account FROM directory.space
                           WHERE space = target.space OFFSET 0) AS found ON true
       LEFT JOIN LATERAL (SELECT key, parent, created_at FROM directory.entry

@@ -32,10 +32,10 @@ public record MountChanges(Database database, Caller caller) {
             UPDATE directory.mount SET parent = NULLIF(?::bigint, ?), name = ?, is_declined = false
              WHERE space = ? AND target = ?""";
     private static final String PUT = """
-            INSERT INTO directory.mount (space, target, parent, name, is_declined, is_separate)
-            VALUES (?, ?, NULLIF(?::bigint, ?), ?, ?, true) ON CONFLICT (space, target) DO UPDATE
-               SET parent = excluded.parent, name = excluded.name, is_declined = excluded.is_declined,
-                   is_separate = true""";
+            INSERT INTO directory.mount (space, target, target_space, parent, name, is_declined, is_separate)
+            VALUES (?, ?, ?, NULLIF(?::bigint, ?), ?, ?, true) ON CONFLICT (space, target) DO UPDATE
+               SET target_space = excluded.target_space, parent = excluded.parent, name = excluded.name,
+                   is_declined = excluded.is_declined, is_separate = true""";
     private static final String DECLINE =
             "UPDATE directory.mount SET is_declined = true WHERE space = ? AND target = ?";
     private static final String DELETE = "DELETE FROM directory.mount WHERE space = ? AND target = ?";
@@ -91,14 +91,15 @@ public record MountChanges(Database database, Caller caller) {
      * mount can be there before the access. It is shown even if another mount contains its target. Throws FILE_EXISTS
      * and MALFORMED.
      */
-    public static void put(Connection connection, long id, Found folder, String name, boolean isDeclined)
+    public static void put(Connection connection, Found target, Found folder, String name, boolean isDeclined)
             throws SQLException {
         requireName(name);
         MountSpace space = MountSpace.lock(connection, folder.path().space());
-        if (!isDeclined && isTaken(connection, folder, name, id)) {
+        if (!isDeclined && isTaken(connection, folder, name, target.last())) {
             throw Change.exists(folder.path().child(name));
         }
-        Sql.run(connection, PUT, space.number(), id, folder.last(), space.top(), name, isDeclined);
+        Sql.run(connection, PUT, space.number(), target.last(), target.space(), folder.last(), space.top(), name,
+                isDeclined);
     }
 
     /** Deletes a mount and so frees its name, in the caller's transaction. Checks no rights. */

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -37,11 +38,12 @@ final class MountNames {
     /**
      * The name that a mount would like to have.
      *
+     * @param mount      the mount whose present name counts as free; empty for a new one
      * @param firstMarks what to add to it if it is taken, before numbers are tried; the empty text leaves it as it is
      */
-    record Wish(long id, String name, boolean isFolder, List<String> firstMarks) {
+    record Wish(Optional<Long> mount, String name, boolean isFolder, List<String> firstMarks) {
         static Wish of(Mount mount) {
-            return new Wish(mount.id(), mount.name(), mount.key().endsWith("/"), List.of(""));
+            return new Wish(Optional.of(mount.id()), mount.name(), mount.key().endsWith("/"), List.of(""));
         }
 
         /** A group gets its display name, and a share the name of its file or folder. */
@@ -50,10 +52,10 @@ final class MountNames {
             String name = target.key().map(key -> FileName.withSafeStart(key.replace("/", "")))
                     .filter(key -> !key.isEmpty()).orElse(owner);
             if (target.kind() != MountTarget.Kind.SHARE) {
-                return new Wish(target.entry(), name, true, List.of("", " (group)"));
+                return new Wish(Optional.empty(), name, true, List.of("", " (group)"));
             }
             String from = " (from " + FileName.withEnd(owner, "", MAX_BYTES / 2) + ")";
-            return new Wish(target.entry(), name, target.isFolder(),
+            return new Wish(Optional.empty(), name, target.isFolder(),
                     CAMERA_FOLDERS.contains(LowerCase.of(name)) ? List.of(from) : List.of("", from));
         }
 
@@ -69,7 +71,7 @@ final class MountNames {
     static List<String> choose(Connection connection, MountSpace space, long folder, List<Wish> wishes)
             throws SQLException {
         Set<String> starts = wishes.stream().map(wish -> start(wish.name())).collect(Collectors.toSet());
-        Set<Long> ids = wishes.stream().map(Wish::id).collect(Collectors.toSet());
+        Set<Long> ids = wishes.stream().flatMap(wish -> wish.mount().stream()).collect(Collectors.toSet());
         Set<String> taken = new HashSet<>();
         Sql.eachInBatches(connection, TAKEN, row -> {
             String name = row.getString(1).replace("/", "");

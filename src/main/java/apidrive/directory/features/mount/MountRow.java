@@ -45,12 +45,12 @@ record MountRow(long id, String holder, MountTarget.Kind holderKind, Optional<Fi
                 row.getBoolean("is_encrypted"), FolderTotal.of(row)));
     }
 
-    MountRow withoutTarget() {
-        return new MountRow(id, holder, holderKind, folder, name, isDeclined, endedAt, lastPath, Optional.empty());
-    }
-
     boolean isPersonal() {
         return holderKind == MountTarget.Kind.OWN;
+    }
+
+    boolean hasEnded() {
+        return state() == Mount.State.ENDED;
     }
 
     boolean needsPlace() {

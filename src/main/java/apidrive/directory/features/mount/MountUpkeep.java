@@ -1,5 +1,6 @@
 package apidrive.directory.features.mount;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -22,8 +23,11 @@ record MountUpkeep(Database database, String ownSpace) {
     private static final Duration GRACE = Duration.ofDays(30);
 
     private static final String INSERT = """
-            INSERT INTO directory.mount (space, target, name)
-            SELECT ?, * FROM unnest(?::bigint[], ?::text[]) ON CONFLICT DO NOTHING""";
+            INSERT INTO directory.mount (space, target, target_space, name)
+            SELECT ?, entry, space.space, new.name
+              FROM unnest(?::bigint[], ?::text[], ?::text[]) AS new (entry, space_name, name)
+              JOIN directory.space ON space.name = space_name
+                ON CONFLICT DO NOTHING""";
     private static final String MOVE_TO_TOP =
             "UPDATE directory.mount SET parent = NULL, name = ? WHERE space = ? AND target = ? AND name = ?";
     private static final String SET_ENDED = """
@@ -75,12 +79,16 @@ record MountUpkeep(Database database, String ownSpace) {
         return true;
     }
 
+    /** An ended mount with the same number is replaced, but its name is not handed on. */
     private static void insert(Connection connection, MountSpace space, List<MountTarget> targets)
             throws SQLException {
         if (!targets.isEmpty()) {
             List<String> names = MountNames.choose(connection, space, space.top(),
                     targets.stream().map(MountNames.Wish::ofNew).toList());
-            Sql.run(connection, INSERT, space.number(), Sql.array(connection, "bigint", targets, MountTarget::entry),
+            Array ids = Sql.array(connection, "bigint", targets, MountTarget::entry);
+            Array spaces = Sql.array(connection, "text", targets, MountTarget::space);
+            Sql.run(connection, DELETE, space.number(), ids);
+            Sql.run(connection, INSERT, space.number(), ids, spaces,
                     connection.createArrayOf("text", names.toArray()));
         }
     }

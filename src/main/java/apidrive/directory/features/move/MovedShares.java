@@ -10,7 +10,8 @@ import apidrive.directory.base.origin.Origins;
 import apidrive.directory.features.share.Shares;
 
 /**
- * Moves the shares in a {@link MovedTree} whose owners may share in the target, and ends the others.
+ * Moves the shares in a {@link MovedTree} whose owners may share in the target, and ends the others. Mounts follow
+ * the shares that move.
  *
  * <p>The statements look up each row by its key. A join would take quadratic time for shares that have just arrived,
  * because the statistics of PostgreSQL know none in their space.
@@ -32,7 +33,11 @@ final class MovedShares {
                 INSERT INTO directory.right (space, entry, subject, is_recursive, may_see, may_read, may_add,
                                              may_change, may_delete, ends_at)
                 SELECT target, shared, subject, is_recursive, may_see, may_read, may_add, may_change, may_delete,
-                       ends_at FROM surviving)
+                       ends_at FROM surviving),
+            mounts AS (
+                UPDATE directory.mount SET target_space = (SELECT target FROM given)
+                 WHERE target = ANY (ARRAY(SELECT shared FROM surviving))
+                   AND target_space = (SELECT source FROM given))
             INSERT INTO directory.share (space, entry, subject, id, creator, created_at, secret, password,
                                          max_downloads, downloads, sent, note, label, hides_download)
             SELECT target, shared, subject, id, creator, created_at, secret, password, max_downloads, downloads, sent,

@@ -47,8 +47,9 @@ public final class RestrictedFolders {
              WHERE group_id = ? AND (role = 'manager' OR name = ANY (?)) ORDER BY name""";
     private static final String BUCKET = """
             SELECT has_object_lock FROM directory.entry WHERE space = ? AND entry = ? AND versioning IS NOT NULL""";
-    private static final String ADD_MOUNT =
-            "INSERT INTO directory.mount (space, target, parent, name, path) VALUES (?, ?, ?::bigint, ?, ?)";
+    private static final String ADD_MOUNT = """
+            INSERT INTO directory.mount (space, target, target_space, parent, name, path)
+            VALUES (?, ?, ?, ?::bigint, ?, ?)""";
     /** The peaks keep the smaller budgets from removing the history that the two spaces have. */
     private static final String INHERIT = """
             WITH given AS (SELECT ?::integer AS source, ?::integer AS target, ?::bigint AS bytes),
@@ -136,8 +137,8 @@ public final class RestrictedFolders {
         Sql.run(connection, INHERIT, folder.space(), target.space(), moved.bytes());
         change.addUsed(-moved.bytes());
         Ledger.add(connection, name, moved.bytes());
-        Sql.run(connection, ADD_MOUNT, folder.space(), moved.entry(), path.parent().isTop() ? null : folder.folder(),
-                path.name(), path.toString());
+        Sql.run(connection, ADD_MOUNT, folder.space(), moved.entry(), target.space(),
+                path.parent().isTop() ? null : folder.folder(), path.name(), path.toString());
         Audit.recordSuccess(connection, actor, "restrict-folder", outer.name() + " group=" + name);
         return name;
     }

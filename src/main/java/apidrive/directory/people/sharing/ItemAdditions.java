@@ -22,6 +22,7 @@ import apidrive.directory.features.share.Shares;
 import apidrive.directory.files.change.Action;
 import apidrive.directory.files.change.Directory;
 import apidrive.directory.files.lookup.PathLookup;
+import apidrive.directory.files.lookup.PathLookup.Found;
 import apidrive.directory.files.space.Spaces;
 import apidrive.directory.people.account.AccountNames;
 import apidrive.directory.people.account.Accounts;
@@ -97,12 +98,12 @@ public record ItemAdditions(Directory directory, Database database, ImportedItem
             directory.createFolder(place.parent(), caller);
         }
         database.run(connection -> {
-            long entry = PathLookup.require(connection, target, caller).last();
+            Found found = PathLookup.require(connection, target, caller);
             if (!isDeclined || !target.isTop() || Spaces.isEmpty(connection, target.space())) {
-                MountChanges.put(connection, entry, PathLookup.require(connection, place.parent(), caller),
+                MountChanges.put(connection, found, PathLookup.require(connection, place.parent(), caller),
                         place.name(), isDeclined);
             }
-            insert(connection, target.space(), Optional.of(place.space()), entry);
+            insert(connection, target.space(), Optional.of(place.space()), found.last());
         });
     }
 

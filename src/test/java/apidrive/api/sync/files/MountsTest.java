@@ -234,19 +234,41 @@ class MountsTest extends TwoPeople {
 
     @Test
     void a_later_share_with_the_same_number_takes_over_no_mount() {
-        SyncApp eve = SyncApp.invite(admin, "eve");
-        admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + eve.name());
-        write(eve, "Plans/copied");
-        moveAndRestore(eve, eve.name(), "Plans/", team);
-        ada.browser().post(FILES + teamFolder + "Plans/?move=Plans/&space=" + ada.name()).ok();
+        SyncApp eve = eveWithCopyOfAdasPlans();
         shareForEditing("Plans/");
         names("");
 
-        TestFiles.share(eve.browser(), eve.name() + "/Plans/", "With", bob.name(), "Rights", List.of("read", "add"));
+        shareForEditing(eve, "Plans/");
 
         assertThat(targets("Plans")).containsExactly(ada.name() + "/Plans/");
         write(bob, "Plans/secret");
         assertThat(ada.files().read("Plans/secret")).isEqualTo("Plans/secret");
+    }
+
+    @Test
+    void an_older_share_with_the_same_number_takes_over_no_mount() {
+        SyncApp eve = eveWithCopyOfAdasPlans();
+        shareForEditing(eve, "Plans/");
+        eve.files().delete("Plans/").is(204);
+        shareForEditing("Plans/");
+        names("");
+
+        restoreFromTrash(eve, eve.name());
+
+        assertThat(targets("Plans")).containsExactly(ada.name() + "/Plans/");
+    }
+
+    @Test
+    void a_share_with_the_number_of_an_ended_one_gets_another_name() {
+        SyncApp eve = eveWithCopyOfAdasPlans();
+        shareForEditing("Plans/");
+        names("");
+        ada.files().delete("Plans/").is(204);
+
+        shareForEditing(eve, "Plans/");
+
+        assertThat(targets("Plans")).isEmpty();
+        assertThat(targets("Plans (from " + eve.name() + ")")).containsExactly(eve.name() + "/Plans/");
     }
 
     @Test
@@ -262,6 +284,15 @@ class MountsTest extends TwoPeople {
         assertThat(names(teamFolder)).isEmpty();
         admin.ok("PUT", "/api/admin/accounts/" + group + "/members/" + bob.name());
         assertThat(targets("Staff")).containsExactly(group + "/");
+    }
+
+    private SyncApp eveWithCopyOfAdasPlans() {
+        SyncApp eve = SyncApp.invite(admin, "eve");
+        admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + eve.name());
+        write(eve, "Plans/copied");
+        moveAndRestore(eve, eve.name(), "Plans/", team);
+        ada.browser().post(FILES + teamFolder + "Plans/?move=Plans/&space=" + ada.name()).ok();
+        return eve;
     }
 
     private List<String> targets(String name) {
@@ -281,7 +312,11 @@ class MountsTest extends TwoPeople {
     }
 
     private void shareForEditing(String path) {
-        TestFiles.share(ada.browser(), ada.name() + "/" + path, "With", bob.name(),
+        shareForEditing(ada, path);
+    }
+
+    private void shareForEditing(SyncApp owner, String path) {
+        TestFiles.share(owner.browser(), owner.name() + "/" + path, "With", bob.name(),
                 "Rights", List.of("read", "add", "change", "delete"));
     }
 }

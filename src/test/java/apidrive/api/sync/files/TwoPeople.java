@@ -63,6 +63,11 @@ abstract class TwoPeople {
     /** Moves a file or folder to another space, and restores it from the trash. Both then have the same number. */
     static void moveAndRestore(SyncApp app, String space, String path, String toSpace) {
         app.browser().post(FILES + space + "/" + path + "?move=" + path + "&space=" + toSpace).ok();
+        restoreFromTrash(app, space);
+    }
+
+    /** Restores the only item in the trash of a space. */
+    static void restoreFromTrash(SyncApp app, String space) {
         Document item = app.browser().get(FILES + space + "/?trash").ok().documents("Entries").getLast();
         app.browser().post(FILES + space + "/?restore=" + item.members().get("Number")).ok();
     }
