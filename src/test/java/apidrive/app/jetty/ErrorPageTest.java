@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
 
+import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.handler.GracefulHandler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,12 +22,14 @@ class ErrorPageTest {
 
     private final Server server = new Server();
     private final ServerConnector connector = new ServerConnector(server);
+    private final GracefulHandler handler = new GracefulHandler(new Handler.Sequence());
 
     @BeforeEach
     void start() throws Exception {
         connector.setHost("127.0.0.1");
         server.addConnector(connector);
         server.setErrorHandler(new ErrorPage());
+        server.setHandler(handler);
         server.start();
     }
 
@@ -51,6 +55,14 @@ class ErrorPageTest {
 
         assertThat(answers.split("HTTP/1.1 404")).hasSize(3);
         assertThat(answers).containsOnlyOnce(CLOSE);
+    }
+
+    @Test
+    void a_server_that_is_stopping_says_when_to_ask_again() throws IOException {
+        handler.shutdown();
+
+        assertThat(answersTo("GET /a HTTP/1.1\r\nHost: a" + CLOSE + "\r\n")).startsWith("HTTP/1.1 503")
+                .contains("\r\nRetry-After: 5\r\n");
     }
 
     /** Returns all that the server sends until it closes the connection. */
