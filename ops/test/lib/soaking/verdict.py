@@ -4,6 +4,7 @@ A value that grows steadily from zero rises by 67 %. Growth within the tolerance
 """
 
 import collections
+import fnmatch
 import json
 import statistics
 
@@ -14,6 +15,13 @@ MIN_REUSE = 10  # a server writes at least this many bytes of WAL for each byte 
 # A faster machine dumps more often, so these tables are judged by their retention: 5 minutes, 12 hours and 7 days.
 DUMP_TABLES = "apidrive.directory_dump"
 MAX_DUMPS = 31 + 12 + 7
+# These have a limit, but need more than an hour to reach it. Each pattern matches "KIND of PLACE".
+LEVEL_OFF_LATER = [
+    f"* {DUMP_TABLES}*",
+    "* apidrive.chunk_sum",  # a row for each of 66,560 ranges of ids, once the range has had a chunk
+    "* directory.alert_file",  # keeps an hour of changes
+    "index bytes of * directory.text_file",  # is rebuilt when it has 16 MB too many
+]
 
 # A value may rise by this share of itself, or by this amount if that is more.
 Tolerance = collections.namedtuple("Tolerance", "share amount")
@@ -79,7 +87,7 @@ def growth(run):
     for kind, tolerance in TOLERANCES.items():
         for place, (_, before, last) in run.medians(kind).items():
             is_queue = kind == "rows" and 0 in run.thirds[kind][place][-1]  # it fills, and is emptied again
-            if is_queue or DUMP_TABLES in place:
+            if is_queue or any(fnmatch.fnmatchcase(f"{kind} of {place}", pattern) for pattern in LEVEL_OFF_LATER):
                 continue
             if last - before > max(tolerance.share * before, tolerance.amount):
                 yield f"{kind} of {place}: rose from {before:,.1f} to {last:,.1f}"
