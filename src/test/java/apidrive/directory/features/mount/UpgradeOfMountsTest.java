@@ -31,21 +31,44 @@ class UpgradeOfMountsTest {
               FROM entry, account WHERE entry BETWEEN 11 AND 15 AND name = 'bob';
             INSERT INTO share (space, entry, subject, id, created_at)
             SELECT space, entry, subject, gen_random_uuid(), now() FROM "right" WHERE entry BETWEEN 11 AND 15""";
+    /** Carl, whose space sorts first, has a copy of Ada's folder with the same number, and shared it later. */
+    private static final String COPY = """
+            SET LOCAL search_path = directory;
+            INSERT INTO account (name, display_name, is_group, is_administrator) VALUES ('carl', 'Carl', false, false);
+            INSERT INTO space (space, name, account) OVERRIDING SYSTEM VALUE
+            SELECT -1, name, account FROM account WHERE name = 'carl';
+            INSERT INTO entry (space, entry, parent, key, stored_at)
+            VALUES (-1, 10, NULL, '/', now()), (-1, 11, 10, 'Copy/', now());
+            INSERT INTO "right" SELECT -1, entry, subject, true, true, true, false, false, false
+              FROM share WHERE entry = 11;
+            INSERT INTO share (space, entry, subject, id, created_at)
+            SELECT -1, entry, subject, gen_random_uuid(), now() + interval '1 day' FROM share WHERE entry = 11""";
 
     @Test
     void keeps_the_marks_and_numbers_in_the_names() {
+        List<String> names = afterUpgrade(ROWS, "SELECT name FROM directory.mount");
+
+        assertThat(names).containsExactlyInAnyOrder("team (group)", "other (group 211)", "v1.2 (from ada)",
+                "Docs (from ada 12)", "docs (from ada 13)", "中".repeat(81) + " (from ada)", "_\uFEFFa (from ada)");
+    }
+
+    @Test
+    void of_two_folders_with_one_number_mounts_the_first_shared() {
+        List<String> spaces = afterUpgrade(ROWS + ";" + COPY, """
+                SELECT space.name FROM directory.mount JOIN directory.space ON space.space = target_space
+                 WHERE target = 11""");
+
+        assertThat(spaces).containsExactly("ada");
+    }
+
+    private static List<String> afterUpgrade(String oldRows, String query) {
         try (TestDatabase database = TestDatabase.empty()) {
             Migrations migrations = Migrations.of(Schema.DIRECTORY);
             Database owner = new Database(database.owner());
             owner.run(connection -> migrations.applyUpTo(connection, 1));
-            database.execute(ROWS);
-
+            database.execute(oldRows);
             owner.run(connection -> migrations.apply(connection, TestDatabase.RUNNER));
-
-            List<String> names = owner.rows("SELECT name FROM directory.mount", row -> row.getString(1));
-            assertThat(names).containsExactlyInAnyOrder("team (group)", "other (group 211)", "v1.2 (from ada)",
-                    "Docs (from ada 12)", "docs (from ada 13)", "中".repeat(81) + " (from ada)",
-                    "_\uFEFFa (from ada)");
+            return owner.rows(query, row -> row.getString(1));
         }
     }
 }
