@@ -2742,16 +2742,17 @@ COMMENT ON FUNCTION directory.describe_entry(integer, bigint) IS
 -- Groups and shares have a name and a place of their own in each person's tree.
 
 CREATE TABLE directory.mount (
+    id           bigint           NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     space        integer          NOT NULL REFERENCES directory.space ON DELETE CASCADE,
     target       bigint           NOT NULL,
+    target_space integer          NOT NULL,
     parent       bigint,
     name         text COLLATE "C" NOT NULL CHECK (octet_length(name) BETWEEN 1 AND 1024 AND strpos(name, '/') = 0),
     is_declined  boolean          NOT NULL DEFAULT false,
     ended_at     timestamptz,
     path         text,
     is_separate  boolean          NOT NULL DEFAULT false,
-    target_space integer          NOT NULL,
-    PRIMARY KEY (space, target)
+    UNIQUE (space, target, target_space)
 );
 
 -- Finds the mount that has a name.
@@ -2762,8 +2763,11 @@ CREATE INDEX mount_by_target ON directory.mount (target);
 
 COMMENT ON TABLE directory.mount IS
     'One row per group or share in the tree of a person, and per restricted folder of a group';
+COMMENT ON COLUMN directory.mount.id IS 'Id in the API';
 COMMENT ON COLUMN directory.mount.space IS 'Space of the person, or of the group around the restricted folder';
 COMMENT ON COLUMN directory.mount.target IS 'Entry that is shown: the top folder of a group, or what was shared';
+COMMENT ON COLUMN directory.mount.target_space IS
+    'Space of the target, because a copy in another space can have its number; follows when a share moves';
 COMMENT ON COLUMN directory.mount.parent IS 'Folder of the space in which it is shown; null: the top folder';
 COMMENT ON COLUMN directory.mount.name IS 'Name in that folder, which no file or folder can take';
 COMMENT ON COLUMN directory.mount.is_declined IS 'Whether the person has removed it from their tree';
@@ -2772,7 +2776,6 @@ COMMENT ON COLUMN directory.mount.ended_at IS
 COMMENT ON COLUMN directory.mount.path IS 'Path at which a restricted folder was last seen; null for other mounts';
 COMMENT ON COLUMN directory.mount.is_separate IS
     'Whether a share is shown even if it is inside another share or a group of the person; set by an import';
-COMMENT ON COLUMN directory.mount.target_space IS 'Space of the target; follows when a share moves to another space';
 
 CREATE TABLE directory.former_mount_path (
     space   integer     NOT NULL REFERENCES directory.space ON DELETE CASCADE,
@@ -2790,29 +2793,27 @@ COMMENT ON COLUMN directory.former_mount_path.ends_at IS 'When the path becomes 
 COMMENT ON COLUMN directory.former_mount_path.path IS 'The path, with a slash at its end';
 
 CREATE TABLE directory.listed_mount (
-    credential uuid    NOT NULL REFERENCES directory.credential ON DELETE CASCADE,
-    space      integer NOT NULL,
-    target     bigint  NOT NULL,
-    tag        bigint  NOT NULL,
-    position   bigint  NOT NULL,
-    PRIMARY KEY (credential, target),
-    FOREIGN KEY (space, target) REFERENCES directory.mount ON DELETE CASCADE
+    credential uuid   NOT NULL REFERENCES directory.credential ON DELETE CASCADE,
+    mount      bigint NOT NULL REFERENCES directory.mount ON DELETE CASCADE,
+    tag        bigint NOT NULL,
+    position   bigint NOT NULL,
+    PRIMARY KEY (credential, mount)
 );
 
 -- Finds the rows to delete with their mount.
-CREATE INDEX listed_mount_by_mount ON directory.listed_mount (space, target);
+CREATE INDEX listed_mount_by_mount ON directory.listed_mount (mount);
 
 COMMENT ON TABLE directory.listed_mount IS 'One row per desktop app and mount: what the app has last listed';
 COMMENT ON COLUMN directory.listed_mount.credential IS 'App password of the app';
-COMMENT ON COLUMN directory.listed_mount.space IS 'Space of the person';
-COMMENT ON COLUMN directory.listed_mount.target IS 'Entry that the mount shows';
-COMMENT ON COLUMN directory.listed_mount.tag IS 'Tag of that folder, with the restricted folders in it';
+COMMENT ON COLUMN directory.listed_mount.mount IS 'A mount of the person who has the app';
+COMMENT ON COLUMN directory.listed_mount.tag IS 'Tag of its folder, with the restricted folders in it';
 COMMENT ON COLUMN directory.listed_mount.position IS 'Last position in the log of its space at that time';
 
 -- A restricted folder of a group is the space of another group, and has a row of `mount` at its old place.
 CREATE FUNCTION directory.restriction(integer) RETURNS SETOF directory.mount LANGUAGE sql STABLE AS $$
     SELECT * FROM directory.mount
      WHERE target = (SELECT entry FROM directory.entry WHERE space = $1 AND parent IS NULL AND key = '/')
+       AND target_space = $1
        AND (SELECT is_group FROM directory.space JOIN directory.account USING (account) WHERE space = mount.space)
 $$;
 
@@ -2832,19 +2833,20 @@ RETURNS TABLE (kind text, space integer, entry bigint) LANGUAGE sql STABLE AS $$
                LATERAL (SELECT entry FROM directory.entry
                          WHERE space = owned.space AND parent IS NULL AND key = '/' OFFSET 0) AS top),
     separate AS (
-        SELECT target FROM directory.mount WHERE space = (SELECT space FROM own WHERE kind = 'own') AND is_separate),
+        SELECT target_space, target FROM directory.mount
+         WHERE space = (SELECT space FROM own WHERE kind = 'own') AND is_separate),
     received AS (
         SELECT space, entry, min(created_at) AS since FROM directory.share
          WHERE subject = ANY (own_subjects) AND (space <> ALL (ARRAY(SELECT space FROM own))
-                OR entry IN (SELECT * FROM separate) AND entry NOT IN (SELECT entry FROM own)
+                OR (space, entry) IN (SELECT * FROM separate) AND (space, entry) NOT IN (SELECT space, entry FROM own)
                    AND space <> (SELECT space FROM own WHERE kind = 'own'))
            AND (SELECT may_read AND (ends_at IS NULL OR ends_at > now()) FROM directory.right
                  WHERE (space, entry, subject) = (share.space, share.entry, share.subject))
          GROUP BY space, entry),
     accepted AS (
         SELECT space, entry FROM received
-         WHERE entry NOT IN (SELECT target FROM directory.mount
-                              WHERE space = (SELECT space FROM own WHERE kind = 'own') AND is_declined))
+         WHERE (space, entry) NOT IN (SELECT target_space, target FROM directory.mount
+                                       WHERE space = (SELECT space FROM own WHERE kind = 'own') AND is_declined))
     SELECT * FROM own
      UNION ALL
     SELECT 'share', space, entry
@@ -2856,7 +2858,7 @@ RETURNS TABLE (kind text, space integer, entry bigint) LANGUAGE sql STABLE AS $$
                                                   WHERE space = share.space AND entry = up.parent OFFSET 0) AS above)
             SELECT bool_or(parent IS NULL AND key = '/')
                    AND (NOT bool_or(entry <> share.entry AND (share.space, entry) IN (SELECT * FROM accepted))
-                        OR share.entry IN (SELECT * FROM separate))
+                        OR (share.space, share.entry) IN (SELECT * FROM separate))
               FROM up)
 $$;
 
@@ -2868,7 +2870,7 @@ COMMENT ON FUNCTION directory.mount_targets(uuid, text[], integer) IS
 -- place: its parent was deleted, or a rewind has brought back an entry of its name. A restricted folder that the
 -- person finds inside its group is not the target of their own mount too.
 CREATE FUNCTION directory.find_mounts(of_account uuid, sent_credential uuid, sent_session uuid, most_shares integer)
-RETURNS TABLE (entry bigint, holder text, holder_kind text, folder text, name text, is_declined boolean,
+RETURNS TABLE (id bigint, entry bigint, holder text, holder_kind text, folder text, name text, is_declined boolean,
                ended_at timestamptz, last_path text, kind text, space_name text, owner_name text, key text,
                created_at timestamptz, is_encrypted boolean, total_bytes bigint, total_files bigint, total_tag bigint,
                total_changed_at timestamptz, is_behind boolean)
@@ -2883,12 +2885,11 @@ BEGIN
     WITH target AS (SELECT * FROM directory.mount_targets(of_account, own_subjects, most_shares)),
     held AS (
         SELECT mount.*, holder.kind AS holder_kind, COALESCE(mount.parent, holder.entry) AS place,
-               CASE WHEN holder.kind <> 'own' OR count(*) OVER (PARTITION BY mount.target) = 1
+               CASE WHEN holder.kind <> 'own' OR count(*) OVER (PARTITION BY mount.target, mount.target_space) = 1
                     THEN mount.target END AS shown
           FROM target AS holder, LATERAL (SELECT * FROM directory.mount WHERE space = holder.space OFFSET 0) AS mount
          WHERE holder.kind <> 'share')
-    SELECT COALESCE(held.target, target.entry), (SELECT name::text FROM directory.space WHERE space = held.space),
-           held.holder_kind,
+    SELECT held.id, target.entry, (SELECT name::text FROM directory.space WHERE space = held.space), held.holder_kind,
            (WITH RECURSIVE up (parent, key, path) AS (
                 SELECT parent, key, '' COLLATE "C" FROM directory.entry WHERE space = held.space AND entry = held.place
                  UNION ALL
@@ -2913,7 +2914,7 @@ BEGIN
                           WHERE space = target.space AND entry = target.entry OFFSET 0) AS top ON true
       LEFT JOIN LATERAL (SELECT bytes, files, tag, changed_at FROM directory.total
                           WHERE space = target.space AND entry = target.entry LIMIT 1) AS total ON true
-     ORDER BY 1, 3;
+     ORDER BY 1, 2;
 END
 $$;
 

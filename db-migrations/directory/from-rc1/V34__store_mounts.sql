@@ -1,14 +1,16 @@
 -- Groups and shares get a name and a place of their own in each person's tree.
 
 CREATE TABLE directory.mount (
-    space       integer          NOT NULL REFERENCES directory.space ON DELETE CASCADE,
-    target      bigint           NOT NULL,
-    parent      bigint,
-    name        text COLLATE "C" NOT NULL CHECK (octet_length(name) BETWEEN 1 AND 1024 AND strpos(name, '/') = 0),
-    is_declined boolean          NOT NULL DEFAULT false,
-    ended_at    timestamptz,
-    path        text,
-    PRIMARY KEY (space, target)
+    id           bigint           NOT NULL GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    space        integer          NOT NULL REFERENCES directory.space ON DELETE CASCADE,
+    target       bigint           NOT NULL,
+    target_space integer          NOT NULL,
+    parent       bigint,
+    name         text COLLATE "C" NOT NULL CHECK (octet_length(name) BETWEEN 1 AND 1024 AND strpos(name, '/') = 0),
+    is_declined  boolean          NOT NULL DEFAULT false,
+    ended_at     timestamptz,
+    path         text,
+    UNIQUE (space, target, target_space)
 );
 
 -- Finds the mount that has a name.
@@ -16,8 +18,11 @@ CREATE UNIQUE INDEX mount_by_name ON directory.mount (space, name, COALESCE(pare
 
 COMMENT ON TABLE directory.mount IS
     'One row per group or share in the tree of a person, and per restricted folder of a group';
+COMMENT ON COLUMN directory.mount.id IS 'Id in the API';
 COMMENT ON COLUMN directory.mount.space IS 'Space of the person, or of the group around the restricted folder';
 COMMENT ON COLUMN directory.mount.target IS 'Entry that is shown: the top folder of a group, or what was shared';
+COMMENT ON COLUMN directory.mount.target_space IS
+    'Space of the target, because a copy in another space can have its number; follows when a share moves';
 COMMENT ON COLUMN directory.mount.parent IS 'Folder of the space in which it is shown; null: the top folder';
 COMMENT ON COLUMN directory.mount.name IS 'Name in that folder, which no file or folder can take';
 COMMENT ON COLUMN directory.mount.is_declined IS 'Whether the person has removed it from their tree';
@@ -141,9 +146,9 @@ BEGIN
 END
 $$;
 
-INSERT INTO directory.mount (space, target, name)
+INSERT INTO directory.mount (space, target, target_space, name)
 WITH wanted AS (
-    SELECT own.space, own_top.entry AS own_top, target.entry, text.*,
+    SELECT own.space, own_top.entry AS own_top, target.entry, target.space AS target_space, text.*,
            directory.former_mount_name(text.key, text.mark || ')') COLLATE "default" AS name
       FROM directory.account AS person
       JOIN directory.space AS own USING (account)
@@ -158,7 +163,7 @@ WITH wanted AS (
                        ELSE top.key END,
                   CASE WHEN kind = 'share' THEN ' (from ' || found.name ELSE ' (group' END) AS text (key, mark)
      WHERE NOT person.is_group AND kind <> 'own' AND found.key_id IS NULL)
-SELECT space, entry,
+SELECT space, entry, target_space,
        CASE WHEN count(*) OVER (PARTITION BY space, lower(name)) = 1
                  AND NOT EXISTS (SELECT FROM directory.entry
                                   WHERE space = wanted.space AND parent = own_top

@@ -14,6 +14,7 @@ CREATE INDEX mount_by_target ON directory.mount (target);
 CREATE FUNCTION directory.restriction(integer) RETURNS SETOF directory.mount LANGUAGE sql STABLE AS $$
     SELECT * FROM directory.mount
      WHERE target = (SELECT entry FROM directory.entry WHERE space = $1 AND parent IS NULL AND key = '/')
+       AND target_space = $1
        AND (SELECT is_group FROM directory.space JOIN directory.account USING (account) WHERE space = mount.space)
 $$;
 

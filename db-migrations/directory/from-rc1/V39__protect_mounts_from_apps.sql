@@ -19,21 +19,18 @@ COMMENT ON COLUMN directory.former_mount_path.path IS 'The path, with a slash at
 -- The desktop app may delete a mount only if it knows all that is in it.
 
 CREATE TABLE directory.listed_mount (
-    credential uuid    NOT NULL REFERENCES directory.credential ON DELETE CASCADE,
-    space      integer NOT NULL,
-    target     bigint  NOT NULL,
-    tag        bigint  NOT NULL,
-    position   bigint  NOT NULL,
-    PRIMARY KEY (credential, target),
-    FOREIGN KEY (space, target) REFERENCES directory.mount ON DELETE CASCADE
+    credential uuid   NOT NULL REFERENCES directory.credential ON DELETE CASCADE,
+    mount      bigint NOT NULL REFERENCES directory.mount ON DELETE CASCADE,
+    tag        bigint NOT NULL,
+    position   bigint NOT NULL,
+    PRIMARY KEY (credential, mount)
 );
 
 -- Finds the rows to delete with their mount.
-CREATE INDEX listed_mount_by_mount ON directory.listed_mount (space, target);
+CREATE INDEX listed_mount_by_mount ON directory.listed_mount (mount);
 
 COMMENT ON TABLE directory.listed_mount IS 'One row per desktop app and mount: what the app has last listed';
 COMMENT ON COLUMN directory.listed_mount.credential IS 'App password of the app';
-COMMENT ON COLUMN directory.listed_mount.space IS 'Space of the person';
-COMMENT ON COLUMN directory.listed_mount.target IS 'Entry that the mount shows';
-COMMENT ON COLUMN directory.listed_mount.tag IS 'Tag of that folder, with the restricted folders in it';
+COMMENT ON COLUMN directory.listed_mount.mount IS 'A mount of the person who has the app';
+COMMENT ON COLUMN directory.listed_mount.tag IS 'Tag of its folder, with the restricted folders in it';
 COMMENT ON COLUMN directory.listed_mount.position IS 'Last position in the log of its space at that time';

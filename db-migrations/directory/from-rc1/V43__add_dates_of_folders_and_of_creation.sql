@@ -37,7 +37,7 @@ COMMENT ON FUNCTION directory.describe_entry(integer, bigint) IS
     'Returns the times and WebDAV properties of an entry; for a folder also its total, and whether that is behind';
 
 CREATE FUNCTION directory.find_mounts(of_account uuid, sent_credential uuid, sent_session uuid, most_shares integer)
-RETURNS TABLE (entry bigint, holder text, holder_kind text, folder text, name text, is_declined boolean,
+RETURNS TABLE (id bigint, entry bigint, holder text, holder_kind text, folder text, name text, is_declined boolean,
                ended_at timestamptz, last_path text, kind text, space_name text, owner_name text, key text,
                created_at timestamptz, is_encrypted boolean, total_bytes bigint, total_files bigint, total_tag bigint,
                total_changed_at timestamptz, is_behind boolean)
@@ -52,12 +52,11 @@ BEGIN
     WITH target AS (SELECT * FROM directory.mount_targets(of_account, own_subjects, most_shares)),
     held AS (
         SELECT mount.*, holder.kind AS holder_kind, COALESCE(mount.parent, holder.entry) AS place,
-               CASE WHEN holder.kind <> 'own' OR count(*) OVER (PARTITION BY mount.target) = 1
+               CASE WHEN holder.kind <> 'own' OR count(*) OVER (PARTITION BY mount.target, mount.target_space) = 1
                     THEN mount.target END AS shown
           FROM target AS holder, LATERAL (SELECT * FROM directory.mount WHERE space = holder.space OFFSET 0) AS mount
          WHERE holder.kind <> 'share')
-    SELECT COALESCE(held.target, target.entry), (SELECT name::text FROM directory.space WHERE space = held.space),
-           held.holder_kind,
+    SELECT held.id, target.entry, (SELECT name::text FROM directory.space WHERE space = held.space), held.holder_kind,
            (WITH RECURSIVE up (parent, key, path) AS (
                 SELECT parent, key, '' COLLATE "C" FROM directory.entry WHERE space = held.space AND entry = held.place
                  UNION ALL
@@ -75,14 +74,14 @@ BEGIN
                 WHEN length(top.key) > 300 THEN left(top.key, 260) || right(top.key, 40) ELSE top.key END::text,
            top.created_at, found.key_id IS NOT NULL, total.bytes, total.files, total.tag, total.changed_at,
            target.space IS NOT NULL AND directory.has_waiting_rows(target.space)
-      FROM held FULL JOIN target ON target.entry = held.shown
+      FROM held FULL JOIN target ON target.space = held.target_space AND target.entry = held.shown
       LEFT JOIN LATERAL (SELECT name, key_id, account FROM directory.space
                           WHERE space = target.space OFFSET 0) AS found ON true
       LEFT JOIN LATERAL (SELECT key, parent, created_at FROM directory.entry
                           WHERE space = target.space AND entry = target.entry OFFSET 0) AS top ON true
       LEFT JOIN LATERAL (SELECT bytes, files, tag, changed_at FROM directory.total
                           WHERE space = target.space AND entry = target.entry LIMIT 1) AS total ON true
-     ORDER BY 1, 3;
+     ORDER BY 1, 2;
 END
 $$;
 

@@ -49,19 +49,20 @@ RETURNS TABLE (kind text, space integer, entry bigint) LANGUAGE sql STABLE AS $$
                LATERAL (SELECT entry FROM directory.entry
                          WHERE space = owned.space AND parent IS NULL AND key = '/' OFFSET 0) AS top),
     separate AS (
-        SELECT target FROM directory.mount WHERE space = (SELECT space FROM own WHERE kind = 'own') AND is_separate),
+        SELECT target_space, target FROM directory.mount
+         WHERE space = (SELECT space FROM own WHERE kind = 'own') AND is_separate),
     received AS (
         SELECT space, entry, min(created_at) AS since FROM directory.share
          WHERE subject = ANY (own_subjects) AND (space <> ALL (ARRAY(SELECT space FROM own))
-                OR entry IN (SELECT * FROM separate) AND entry NOT IN (SELECT entry FROM own)
+                OR (space, entry) IN (SELECT * FROM separate) AND (space, entry) NOT IN (SELECT space, entry FROM own)
                    AND space <> (SELECT space FROM own WHERE kind = 'own'))
            AND (SELECT may_read AND (ends_at IS NULL OR ends_at > now()) FROM directory.right
                  WHERE (space, entry, subject) = (share.space, share.entry, share.subject))
          GROUP BY space, entry),
     accepted AS (
         SELECT space, entry FROM received
-         WHERE entry NOT IN (SELECT target FROM directory.mount
-                              WHERE space = (SELECT space FROM own WHERE kind = 'own') AND is_declined))
+         WHERE (space, entry) NOT IN (SELECT target_space, target FROM directory.mount
+                                       WHERE space = (SELECT space FROM own WHERE kind = 'own') AND is_declined))
     SELECT * FROM own
      UNION ALL
     SELECT 'share', space, entry
@@ -73,6 +74,6 @@ RETURNS TABLE (kind text, space integer, entry bigint) LANGUAGE sql STABLE AS $$
                                                   WHERE space = share.space AND entry = up.parent OFFSET 0) AS above)
             SELECT bool_or(parent IS NULL AND key = '/')
                    AND (NOT bool_or(entry <> share.entry AND (share.space, entry) IN (SELECT * FROM accepted))
-                        OR share.entry IN (SELECT * FROM separate))
+                        OR (share.space, share.entry) IN (SELECT * FROM separate))
               FROM up)
 $$;

@@ -46,14 +46,14 @@ public record MountsResource(Authenticator authenticator, Database database) {
         Caller caller = requireAccount(request);
         long afterId = Fields.count("after", after);
         List<Mount> rest = Mounts.of(database, caller).all().stream().filter(mount -> mount.id() > afterId).toList();
-        long lastId = rest.size() > PAGE ? rest.get(PAGE - 1).id() : Long.MAX_VALUE;
-        List<Mount> page = rest.stream().filter(mount -> mount.id() <= lastId).toList();
+        List<Mount> page = rest.stream().limit(PAGE).toList();
         Map<Top, Resource> targets = new HashMap<>();
-        new Resources(database).forEachById(page.stream().filter(mount -> mount.target().isPresent()).map(Mount::id)
-                .toList(), caller, found -> targets.put(new Top(found.path().space(), found.id()), found));
+        new Resources(database).forEachById(page.stream().flatMap(mount -> mount.target().stream())
+                .map(MountTarget::entry).toList(), caller,
+                found -> targets.put(new Top(found.path().space(), found.id()), found));
         return new Document().with("Mounts", page.stream().map(mount ->
                         describe(mount, mount.target().map(to -> targets.get(new Top(to.space(), to.entry()))))))
-                .with("Next", page.size() < rest.size() ? Long.toString(lastId) : null);
+                .with("Next", page.size() < rest.size() ? Long.toString(page.getLast().id()) : null);
     }
 
     @PUT

@@ -133,7 +133,7 @@ public record TreeRoutes(Database database, DavMethods dav, Listings listings, D
         FilePath to = request.tree().resolve(destination);
         new MountChanges(database, request.tree().caller())
                 .place(mount.get().id(), Optional.of(to.parent()), Optional.of(to.name()));
-        return Answer.of(201).with("OC-FileId", mount.get().id());
+        return Answer.of(201).with("OC-FileId", mount.get().target().orElseThrow().entry());
     }
 
     /**

@@ -7,7 +7,7 @@ import apidrive.directory.base.path.FilePath;
 /**
  * The name and place under which a person finds a group or a share.
  *
- * @param id         the number of the entry that it shows
+ * @param id         positive, and unique in the drive
  * @param folder     where it is shown: in the person's own space, or in a group if it is a restricted folder
  * @param name       without a slash
  * @param target     empty if the person has no access

@@ -7,7 +7,6 @@ import static apidrive.common.problem.Problem.SPACE_ENCRYPTED;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,15 +29,17 @@ import apidrive.directory.files.rows.EntryRows;
 public record MountChanges(Database database, Caller caller) {
     private static final String PLACE = """
             UPDATE directory.mount SET parent = NULLIF(?::bigint, ?), name = ?, is_declined = false
-             WHERE space = ? AND target = ?""";
+             WHERE space = ? AND id = ?""";
     private static final String PUT = """
             INSERT INTO directory.mount (space, target, target_space, parent, name, is_declined, is_separate)
-            VALUES (?, ?, ?, NULLIF(?::bigint, ?), ?, ?, true) ON CONFLICT (space, target) DO UPDATE
-               SET target_space = excluded.target_space, parent = excluded.parent, name = excluded.name,
-                   is_declined = excluded.is_declined, is_separate = true""";
-    private static final String DECLINE =
-            "UPDATE directory.mount SET is_declined = true WHERE space = ? AND target = ?";
-    private static final String DELETE = "DELETE FROM directory.mount WHERE space = ? AND target = ?";
+            VALUES (?, ?, ?, NULLIF(?::bigint, ?), ?, ?, true) ON CONFLICT (space, target, target_space) DO UPDATE
+               SET parent = excluded.parent, name = excluded.name, is_declined = excluded.is_declined,
+                   is_separate = true""";
+    private static final String FIND_BY_TARGET = """
+            SELECT id FROM directory.mount
+             WHERE space = ? AND target = ? AND target_space = (SELECT space FROM directory.space WHERE name = ?)""";
+    private static final String DECLINE = "UPDATE directory.mount SET is_declined = true WHERE space = ? AND id = ?";
+    private static final String DELETE = "DELETE FROM directory.mount WHERE space = ? AND id = ?";
 
     /**
      * Shows a mount in a folder under a name, also one that was declined. Throws FILE_EXISTS if the given name is
@@ -49,7 +50,7 @@ public record MountChanges(Database database, Caller caller) {
      */
     public void place(long id, Optional<FilePath> folder, Optional<String> name) {
         Mounts mounts = Mounts.of(database, caller);
-        Mount mount = find(mounts, id, Comparator.comparing(found -> found.target().isPresent()));
+        Mount mount = find(mounts, id);
         FilePath to = folder.orElse(mount.folder());
         name.ifPresent(MountChanges::requireName);
         requireMovable(mount, to);
@@ -65,7 +66,7 @@ public record MountChanges(Database database, Caller caller) {
             Found found = PathLookup.require(connection, to, caller);
             long parent = found.last();
             String chosen = name.orElse(mount.name());
-            if (isTaken(connection, found, chosen, id)) {
+            if (isTaken(connection, found, chosen, Optional.of(id))) {
                 if (name.isPresent() || mount.state() != Mount.State.DECLINED) {
                     throw Change.exists(to.child(chosen));
                 }
@@ -77,7 +78,7 @@ public record MountChanges(Database database, Caller caller) {
 
     /** Removes a mount from the person's tree until they take it back. One whose access has ended is deleted. */
     public void decline(long id) {
-        Mount mount = find(Mounts.of(database, caller), id, Comparator.comparing(Mount::isPersonal));
+        Mount mount = find(Mounts.of(database, caller), id);
         if (!mount.mayDecline()) {
             throw FORBIDDEN.because(mount.isPersonal() ? "a limited key or app password cannot remove a group or share"
                     : "a restricted folder cannot be deleted; a manager can open it to the whole group first");
@@ -95,21 +96,31 @@ public record MountChanges(Database database, Caller caller) {
             throws SQLException {
         requireName(name);
         MountSpace space = MountSpace.lock(connection, folder.path().space());
-        if (!isDeclined && isTaken(connection, folder, name, target.last())) {
+        Optional<Long> existing = findByTarget(connection, space, target.path().space(), target.last());
+        if (!isDeclined && isTaken(connection, folder, name, existing)) {
             throw Change.exists(folder.path().child(name));
         }
         Sql.run(connection, PUT, space.number(), target.last(), target.space(), folder.last(), space.top(), name,
                 isDeclined);
     }
 
-    /** Deletes a mount and so frees its name, in the caller's transaction. Checks no rights. */
-    public static void delete(Connection connection, String space, long id) throws SQLException {
-        Sql.run(connection, DELETE, MountSpace.lock(connection, space).number(), id);
+    /** Deletes the mount of an entry, if any, and so frees its name, in the caller's transaction. Checks no rights. */
+    public static void delete(Connection connection, String holder, String targetSpace, long target)
+            throws SQLException {
+        MountSpace space = MountSpace.lock(connection, holder);
+        Optional<Long> id = findByTarget(connection, space, targetSpace, target);
+        if (id.isPresent()) {
+            Sql.run(connection, DELETE, space.number(), id.get());
+        }
     }
 
-    /** A restricted folder has two mounts if the person was once in it without being in the group around it. */
-    private static Mount find(Mounts mounts, long id, Comparator<Mount> preference) {
-        return mounts.all().stream().filter(mount -> mount.id() == id).max(preference)
+    private static Optional<Long> findByTarget(Connection connection, MountSpace space, String targetSpace,
+            long target) throws SQLException {
+        return Sql.first(connection, FIND_BY_TARGET, row -> row.getLong(1), space.number(), target, targetSpace);
+    }
+
+    private static Mount find(Mounts mounts, long id) {
+        return mounts.all().stream().filter(mount -> mount.id() == id).findFirst()
                 .orElseThrow(() -> FILE_NOT_FOUND.because("you have no group or share with this id"));
     }
 
@@ -135,9 +146,10 @@ public record MountChanges(Database database, Caller caller) {
         }
     }
 
-    private static boolean isTaken(Connection connection, Found folder, String name, long id) throws SQLException {
+    private static boolean isTaken(Connection connection, Found folder, String name, Optional<Long> ownId)
+            throws SQLException {
         return EntryRows.find(connection, folder.space(), folder.last(), name).isPresent()
                 || EntryRows.find(connection, folder.space(), folder.last(), name + "/").isPresent()
-                || MountRule.find(connection, folder, name).filter(other -> other != id).isPresent();
+                || MountRule.find(connection, folder, name).filter(id -> !ownId.equals(Optional.of(id))).isPresent();
     }
 }

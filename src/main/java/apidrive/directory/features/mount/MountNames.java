@@ -26,14 +26,14 @@ final class MountNames {
     /** Phones upload their pictures there without asking, so no colleague's share gets these names. */
     private static final Set<String> CAMERA_FOLDERS = Set.of("photos", "instantupload");
 
-    /** The last column is the target of a mount, and 0 for an entry. */
+    /** The last column is the id of a mount, and 0 for an entry. */
     private static final String TAKEN = """
             WITH given AS (SELECT ?::integer AS space, ?::bigint AS folder, ?::bigint AS top)
             SELECT key, 0 FROM given JOIN directory.entry USING (space) WHERE parent = folder
              UNION ALL
             SELECT key, 0 FROM given JOIN directory.place USING (space) WHERE parent = folder
              UNION ALL
-            SELECT name, target FROM given JOIN directory.mount USING (space) WHERE COALESCE(parent, top) = folder""";
+            SELECT name, id FROM given JOIN directory.mount USING (space) WHERE COALESCE(parent, top) = folder""";
 
     /**
      * The name that a mount would like to have.

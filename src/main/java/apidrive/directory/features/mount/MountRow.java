@@ -28,7 +28,7 @@ record MountRow(long id, String holder, MountTarget.Kind holderKind, Optional<Fi
         if (holder == null) {
             return Optional.empty();
         }
-        return Optional.of(new MountRow(row.getLong("entry"), holder, kind(row.getString("holder_kind")),
+        return Optional.of(new MountRow(row.getLong("id"), holder, kind(row.getString("holder_kind")),
                 Optional.ofNullable(row.getString("folder")).map(path -> FilePath.parse(holder, path)),
                 row.getString("name"), row.getBoolean("is_declined"),
                 Instants.nullable(row, "ended_at"), Optional.ofNullable(row.getString("last_path")), target));
@@ -47,10 +47,6 @@ record MountRow(long id, String holder, MountTarget.Kind holderKind, Optional<Fi
 
     boolean isPersonal() {
         return holderKind == MountTarget.Kind.OWN;
-    }
-
-    boolean hasEnded() {
-        return state() == Mount.State.ENDED;
     }
 
     boolean needsPlace() {

@@ -1,6 +1,5 @@
 package apidrive.directory.features.mount;
 
-import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -29,20 +28,19 @@ record MountUpkeep(Database database, String ownSpace) {
               JOIN directory.space ON space.name = space_name
                 ON CONFLICT DO NOTHING""";
     private static final String MOVE_TO_TOP =
-            "UPDATE directory.mount SET parent = NULL, name = ? WHERE space = ? AND target = ? AND name = ?";
-    private static final String SET_ENDED = """
-            UPDATE directory.mount SET ended_at = CASE WHEN ? THEN now() END
-             WHERE space = ? AND target = ANY (?::bigint[])""";
-    private static final String DELETE = """
-            DELETE FROM directory.mount WHERE space = ? AND target = ANY (?::bigint[]) AND ended_at IS NOT NULL""";
+            "UPDATE directory.mount SET parent = NULL, name = ? WHERE space = ? AND id = ? AND name = ?";
+    private static final String SET_ENDED =
+            "UPDATE directory.mount SET ended_at = CASE WHEN ? THEN now() END WHERE id = ANY (?::bigint[])";
+    private static final String DELETE =
+            "DELETE FROM directory.mount WHERE id = ANY (?::bigint[]) AND ended_at IS NOT NULL";
     private static final String RECORD_PATH = """
-            WITH given AS (SELECT ?::integer AS holder, ?::bigint AS id, ?::text AS new_path, ?::integer AS days),
+            WITH given AS (SELECT ?::integer AS holder, ?::bigint AS moved, ?::text AS new_path, ?::integer AS days),
             expired AS (DELETE FROM directory.former_mount_path USING given WHERE space = holder AND ends_at < now()),
             former AS (
                 INSERT INTO directory.former_mount_path (space, target, ends_at, path)
                 SELECT space, target, now() + make_interval(days => days), path FROM given, directory.mount
-                 WHERE space = holder AND target = id AND path <> new_path)
-            UPDATE directory.mount SET path = new_path FROM given WHERE space = holder AND target = id""";
+                 WHERE space = holder AND id = moved AND path <> new_path)
+            UPDATE directory.mount SET path = new_path FROM given WHERE space = holder AND id = moved""";
 
     /** Returns whether the mounts must be read again. Usually there is nothing to do, which takes no statement. */
     boolean run(List<MountRow> rows, List<MountTarget> withoutMount) {
@@ -70,25 +68,21 @@ record MountUpkeep(Database database, String ownSpace) {
         }
         database.run(connection -> {
             MountSpace space = MountSpace.lock(connection, ownSpace);
-            Sql.run(connection, SET_ENDED, true, space.number(), Sql.array(connection, "bigint", ended, MountRow::id));
-            Sql.run(connection, SET_ENDED, false, space.number(),
-                    Sql.array(connection, "bigint", resumed, MountRow::id));
-            Sql.run(connection, DELETE, space.number(), Sql.array(connection, "bigint", expired, MountRow::id));
+            Sql.run(connection, SET_ENDED, true, Sql.array(connection, "bigint", ended, MountRow::id));
+            Sql.run(connection, SET_ENDED, false, Sql.array(connection, "bigint", resumed, MountRow::id));
+            Sql.run(connection, DELETE, Sql.array(connection, "bigint", expired, MountRow::id));
             insert(connection, space, withoutMount);
         });
         return true;
     }
 
-    /** An ended mount with the same number is replaced, but its name is not handed on. */
     private static void insert(Connection connection, MountSpace space, List<MountTarget> targets)
             throws SQLException {
         if (!targets.isEmpty()) {
             List<String> names = MountNames.choose(connection, space, space.top(),
                     targets.stream().map(MountNames.Wish::ofNew).toList());
-            Array ids = Sql.array(connection, "bigint", targets, MountTarget::entry);
-            Array spaces = Sql.array(connection, "text", targets, MountTarget::space);
-            Sql.run(connection, DELETE, space.number(), ids);
-            Sql.run(connection, INSERT, space.number(), ids, spaces,
+            Sql.run(connection, INSERT, space.number(), Sql.array(connection, "bigint", targets, MountTarget::entry),
+                    Sql.array(connection, "text", targets, MountTarget::space),
                     connection.createArrayOf("text", names.toArray()));
         }
     }

@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import apidrive.common.sql.Database;
@@ -39,7 +38,6 @@ public final class Mounts {
                     caller.session().orElse(null), MAX_SHARES);
             return null;
         });
-        keepEachNumberOnce();
         if (own == null) {
             throw UNAUTHENTICATED.because("your access has ended; sign in again");
         }
@@ -102,16 +100,6 @@ public final class Mounts {
         List<String> foreign = spacesBehind.stream().filter(space -> !near.contains(space)).toList();
         return near.stream().allMatch(space -> Fold.catchUp(database, space))
                 && Fold.catchUpBriefly(database, foreign);
-    }
-
-    /**
-     * A move to another space leaves a copy with the same number in the trash, from where it can be restored and
-     * shared. That share gets no mount as long as the number is in use.
-     */
-    private void keepEachNumberOnce() {
-        Set<Long> inUse = rows.stream().filter(row -> !row.hasEnded()).map(MountRow::id)
-                .collect(Collectors.toCollection(HashSet::new));
-        withoutMount.removeIf(target -> !inUse.add(target.entry()));
     }
 
     private void add(ResultSet result) throws SQLException {

@@ -11,7 +11,7 @@ import apidrive.directory.features.share.Shares;
 
 /**
  * Moves the shares in a {@link MovedTree} whose owners may share in the target, and ends the others. Mounts follow
- * the shares that move.
+ * the shares that move, unless the person still has a mount of the same entry in the target.
  *
  * <p>The statements look up each row by its key. A join would take quadratic time for shares that have just arrived,
  * because the statistics of PostgreSQL know none in their space.
@@ -37,7 +37,10 @@ final class MovedShares {
             mounts AS (
                 UPDATE directory.mount SET target_space = (SELECT target FROM given)
                  WHERE target = ANY (ARRAY(SELECT shared FROM surviving))
-                   AND target_space = (SELECT source FROM given))
+                   AND target_space = (SELECT source FROM given)
+                   AND (SELECT true FROM directory.mount AS earlier
+                         WHERE earlier.space = mount.space AND earlier.target = mount.target
+                           AND earlier.target_space = (SELECT target FROM given)) IS NULL)
             INSERT INTO directory.share (space, entry, subject, id, creator, created_at, secret, password,
                                          max_downloads, downloads, sent, note, label, hides_download)
             SELECT target, shared, subject, id, creator, created_at, secret, password, max_downloads, downloads, sent,

@@ -23,7 +23,7 @@ import apidrive.directory.files.lookup.PathLookup.Found;
 public record MountRule(boolean isNameTaken, List<String> formerPaths) {
     /** The placeholders are the space, its top folder, the folder of the mount, and its name. */
     private static final String NAMED = """
-            SELECT target FROM directory.mount
+            SELECT id FROM directory.mount
              WHERE space = %s AND COALESCE(parent, %s) = %s AND name = %s AND NOT is_declined LIMIT 1""";
     private static final String FIND = NAMED.formatted("?", "?", "?", "?");
     /** Columns of the statement of {@link LockedPath}. */

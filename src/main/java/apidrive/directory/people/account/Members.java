@@ -48,7 +48,7 @@ public final class Members {
                 SELECT group_id, mount.space FROM directory.membership JOIN directory.space AS own
                     ON own.account = group_id CROSS JOIN directory.restriction(own.space) AS mount WHERE member = ?
                  UNION
-                SELECT id, mount.space FROM inside CROSS JOIN directory.restriction(holder) AS mount)
+                SELECT inside.id, mount.space FROM inside CROSS JOIN directory.restriction(holder) AS mount)
             SELECT (SELECT name FROM directory.account WHERE account = id) FROM inside WHERE holder = ? ORDER BY 1""";
     private static final String SPACE = "SELECT space FROM directory.space WHERE account = ?";
 

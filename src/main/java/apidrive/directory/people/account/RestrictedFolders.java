@@ -77,7 +77,7 @@ public final class RestrictedFolders {
               JOIN directory.space AS holder ON holder.space = mount.space
               LEFT JOIN directory.locate(mount.space, parent) AS located ON is_live
              WHERE own.name = ?""";
-    private static final String DELETE_MOUNT = "DELETE FROM directory.mount WHERE space = ? AND target = ?";
+    private static final String DELETE_MOUNT = "DELETE FROM directory.mount WHERE space = ? AND target_space = ?";
     private static final String RETURN_QUOTA = """
             UPDATE directory.space AS holder
                SET quota = holder.quota + COALESCE(own.quota, 0),
@@ -158,7 +158,7 @@ public final class RestrictedFolders {
         target.requireUnencrypted();
         source.requireRemovable(source.lock(top));
         requireOutsideVersioning(connection, parent);
-        Sql.run(connection, DELETE_MOUNT, parent.space(), own.last());
+        Sql.run(connection, DELETE_MOUNT, parent.space(), own.space());
         target.requireFree(parent, path);
         MoveWithHistory.Moved moved = MoveWithHistory.run(target, EntryPath.of(own), parent, path);
         Sql.run(connection, RETURN_QUOTA, parent.space(), own.space());

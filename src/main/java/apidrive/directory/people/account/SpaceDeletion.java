@@ -16,8 +16,8 @@ public final class SpaceDeletion {
     /** The condition on the places is always true, and selects the index {@code place_by_end}. */
     private static final String DELETE = """
             WITH deleted AS (DELETE FROM directory.space WHERE name = ? RETURNING space),
-                 mount AS (DELETE FROM directory.mount WHERE (space, target) =
-                               (SELECT place.space, target FROM deleted, directory.restriction(deleted.space) place)),
+                 mount AS (DELETE FROM directory.mount
+                            WHERE id = (SELECT id FROM deleted, directory.restriction(deleted.space))),
                  steps AS (DELETE FROM directory.rewind_step WHERE space = (SELECT space FROM deleted)),
                  places AS (DELETE FROM directory.place WHERE space = (SELECT space FROM deleted) AND since < until)
             DELETE FROM directory.entry WHERE space = (SELECT space FROM deleted) AND parent IS NULL""";

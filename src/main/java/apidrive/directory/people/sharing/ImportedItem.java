@@ -33,7 +33,8 @@ public record ImportedItem(Id id, String version, String owner, Optional<String>
             WHEN 'quota' THEN (SELECT quota::text FROM directory.space WHERE account = item.owner)
             WHEN 'mount' THEN (SELECT (parent, mount.name, is_declined)::text
                                  FROM directory.mount JOIN directory.space USING (space)
-                                WHERE account = item.account AND target = item.entry)
+                                WHERE account = item.account AND target = item.entry
+                                  AND target_space = (SELECT space FROM directory.space WHERE account = item.owner))
             WHEN 'share' THEN (SELECT encode(sha256(convert_to((may_see, may_read, may_add, may_change, may_delete,
                                           extract(epoch FROM ends_at), creator, password, max_downloads, note, label,
                                           hides_download)::text, 'UTF8')), 'hex')

@@ -59,7 +59,7 @@ public record ItemEnds(Directory directory, Database database, Caller caller) {
                 }
                 case MOUNT -> {
                     if (!item.isChanged()) {
-                        MountChanges.delete(connection, item.account().orElseThrow(), item.entry());
+                        MountChanges.delete(connection, item.account().orElseThrow(), item.owner(), item.entry());
                     }
                 }
                 case FAVOURITE -> Sql.run(connection, UNMARK,

@@ -17,27 +17,27 @@ import com.google.common.collect.ImmutableMap;
  * app brings the whole folder back instead.
  */
 record ListedMounts(Database database, UUID credential) {
-    private static final String TAGS = "SELECT target, tag FROM directory.listed_mount WHERE credential = ?";
+    private static final String TAGS = "SELECT mount, tag FROM directory.listed_mount WHERE credential = ?";
     /** The log has no gaps, so the first condition on it fails if old rows have been removed. */
     private static final String RECORD = """
             WITH given AS (
-                SELECT listed.*, ?::uuid AS app, (SELECT space FROM directory.space WHERE name = ?) AS own,
+                SELECT listed.*, ?::uuid AS app,
                        (SELECT space FROM directory.space WHERE name = listed.space_name) AS there
                   FROM unnest(?::bigint[], ?::text[], ?::bigint[], ?::boolean[])
                        AS listed (id, space_name, new_tag, has_mounts)),
             compared AS (
                 SELECT given.*, old.tag, old.position AS seen FROM given LEFT JOIN LATERAL (
-                       SELECT * FROM directory.listed_mount WHERE credential = app AND target = id LIMIT 1) AS old
+                       SELECT * FROM directory.listed_mount WHERE credential = app AND mount = id LIMIT 1) AS old
                     ON true),
             recorded AS (
-                INSERT INTO directory.listed_mount (credential, space, target, tag, position)
-                SELECT app, own, id, new_tag,
+                INSERT INTO directory.listed_mount (credential, mount, tag, position)
+                SELECT app, id, new_tag,
                        (SELECT COALESCE(max(position), 0) FROM directory.change WHERE space = there)
                   FROM compared
                  WHERE tag IS DISTINCT FROM new_tag
-                   AND (SELECT true FROM directory.mount WHERE space = own AND target = id FOR KEY SHARE)
+                   AND (SELECT true FROM directory.mount WHERE mount.id = compared.id FOR KEY SHARE)
                  ORDER BY id
-                    ON CONFLICT (credential, target) DO UPDATE SET tag = excluded.tag, position = excluded.position)
+                    ON CONFLICT (credential, mount) DO UPDATE SET tag = excluded.tag, position = excluded.position)
             SELECT id, new_tag FROM compared
              WHERE tag = new_tag
                 OR NOT has_mounts
@@ -61,11 +61,11 @@ record ListedMounts(Database database, UUID credential) {
     }
 
     /** Records that the app gets these mounts of its person. Returns the tags of those that it may delete, by id. */
-    Map<Long, Long> record(String ownSpace, List<Listed> mounts) {
+    Map<Long, Long> record(List<Listed> mounts) {
         Map<Long, Long> known = new HashMap<>();
         if (!mounts.isEmpty()) {
             database.run(connection -> Sql.each(connection, RECORD, row -> known.put(row.getLong(1), row.getLong(2)),
-                    credential, ownSpace, Sql.array(connection, "bigint", mounts, Listed::id),
+                    credential, Sql.array(connection, "bigint", mounts, Listed::id),
                     Sql.array(connection, "text", mounts, Listed::space),
                     Sql.array(connection, "bigint", mounts, Listed::tag),
                     Sql.array(connection, "boolean", mounts, Listed::hasMounts)));

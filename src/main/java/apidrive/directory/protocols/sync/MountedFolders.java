@@ -80,12 +80,14 @@ final class MountedFolders {
 
     /** Returns the mounts of folders that the person may decline in a folder. */
     List<ListedMounts.Listed> declinableIn(FilePath folder) {
-        return in(folder).values().stream().filter(Mount::mayDecline).map(mount -> mount.target().orElseThrow())
-                .filter(MountTarget::isFolder).map(target -> {
-                    FilePath top = FilePath.parse(target.space(), "");
-                    return new ListedMounts.Listed(target.entry(), target.space(), addTo(top, target.total()).tag(),
-                            hasAnyBelow(top));
-                }).toList();
+        return in(folder).values().stream().filter(Mount::mayDecline)
+                .filter(mount -> mount.target().orElseThrow().isFolder()).map(this::listed).toList();
+    }
+
+    private ListedMounts.Listed listed(Mount mount) {
+        MountTarget target = mount.target().orElseThrow();
+        FilePath top = FilePath.parse(target.space(), "");
+        return new ListedMounts.Listed(mount.id(), target.space(), addTo(top, target.total()).tag(), hasAnyBelow(top));
     }
 
     /** Returns what the mounts in a space add to its total. */

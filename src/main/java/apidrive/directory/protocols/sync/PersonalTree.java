@@ -112,7 +112,7 @@ public final class PersonalTree {
             return pathOf(resource.path()).map(path -> entry(path, resource, MountTarget.Kind.OWN, Optional.empty()));
         }
         return layout.find(resource.path()).map(found -> entry(found.path(), resource, found.target().kind(),
-                Optional.of(found.mount()).filter(mount -> mount.id() == resource.id())));
+                Optional.of(found.mount()).filter(_ -> found.target().entry() == resource.id())));
     }
 
     /** Returns the path in the tree for a path on the drive; empty if it is outside the tree. Checks no rights. */
@@ -239,7 +239,7 @@ public final class PersonalTree {
         layout.mountsIfNeeded().ifPresent(mounts -> mounts.in(folder.resource().path()).values()
                 .forEach(mount -> waiting.put(topOf(mount.target().orElseThrow()), mount)));
         Predicate<TreeEntry> mayDelete = waiting.isEmpty() ? _ -> true : recordListing(folder);
-        resources.forEachById(waiting.values().stream().map(Mount::id).toList(), caller, found -> {
+        resources.forEachById(waiting.keySet().stream().map(TreeQuery.Top::entry).toList(), caller, found -> {
             Mount mount = waiting.remove(new TreeQuery.Top(found.path().space(), found.id()));
             if (mount != null) {
                 TreeEntry entry = entry(folder.path() + mount.key(), found, mount.target().orElseThrow().kind(),
@@ -258,11 +258,9 @@ public final class PersonalTree {
         if (listed.isEmpty()) {
             return _ -> true;
         }
-        MountedFolders mounts = layout.mounts();
-        Map<Long, Long> known =
-                listed.get().record(mounts.own().space(), mounts.declinableIn(folder.resource().path()));
-        return mount -> mount.resource().total().stream()
-                .allMatch(total -> Objects.equals(known.get(mount.resource().id()), total.tag()));
+        Map<Long, Long> known = listed.get().record(layout.mounts().declinableIn(folder.resource().path()));
+        return entry -> entry.resource().total().stream()
+                .allMatch(total -> Objects.equals(known.get(entry.mount().orElseThrow().id()), total.tag()));
     }
 
     /** Throws UNAUTHENTICATED if entries were left out because the caller's own access has ended. */

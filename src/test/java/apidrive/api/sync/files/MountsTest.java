@@ -23,12 +23,10 @@ class MountsTest extends TwoPeople {
     private static final String MOUNTS = "/api/drive/mounts";
 
     private final String ofBob = FILES + bob.name() + "/";
-    private String project;
 
     @BeforeEach
     void shareProject() {
         write(ada, "Project/plan");
-        project = ada.property("Project/", "oc:fileid");
         shareForEditing("Project/");
         write(bob, "Work/Clients/own");
     }
@@ -75,7 +73,7 @@ class MountsTest extends TwoPeople {
 
         assertThat(bob.files().write("Work/Clients/Ada/plan", "edited")).isEqualTo(204);
         assertThat(ada.files().read("Project/plan")).isEqualTo("edited");
-        assertThat(bob.property("Work/Clients/Ada/", "oc:fileid")).isEqualTo(project);
+        assertThat(bob.property("Work/Clients/Ada/", "oc:fileid")).isEqualTo(ada.property("Project/", "oc:fileid"));
         assertThat(paths(bob, bob.propfind(bob.base(), "infinity", TAG))).containsOnly("", teamFolder, "Work/",
                 "Work/Clients/", "Work/Clients/own", "Work/Clients/Ada/", "Work/Clients/Ada/plan");
     }
@@ -130,6 +128,8 @@ class MountsTest extends TwoPeople {
 
     @Test
     void deleting_a_mount_declines_it_until_it_is_taken_back() {
+        String project = id("Project");
+
         bob.files().delete("Project").is(204);
         bob.files().delete(encoded(teamFolder)).is(204);
 
@@ -179,7 +179,7 @@ class MountsTest extends TwoPeople {
     @Test
     void the_name_stays_taken_after_the_access_has_ended_until_it_is_freed() {
         assertThat(names("")).contains(teamFolder);
-        String group = bob.property(teamFolder, "oc:fileid");
+        String group = id(teamFolder.replace("/", ""));
 
         removeBobFromGroup();
 
@@ -220,6 +220,7 @@ class MountsTest extends TwoPeople {
 
     @Test
     void a_limited_credential_and_another_person_change_no_mount() {
+        String project = id("Project");
         SyncApp reader = new SyncApp(bob.name(), bob.browser(), bob.client().signedOut()
                 .basic(TestAccounts.credential(bob.browser(), "app-password", "Access", "read")));
 
@@ -272,6 +273,55 @@ class MountsTest extends TwoPeople {
     }
 
     @Test
+    void a_share_with_the_number_of_an_ended_one_does_not_free_its_name() {
+        SyncApp eve = eveWithCopyOfAdasPlans();
+        shareForEditing("Plans/");
+        names("");
+        shareForEditing(eve, "Plans/");
+        ada.files().delete("Plans/").is(204);
+        names("");
+
+        write(eve, "Other/Plans/file");
+        shareForEditing(eve, "Other/Plans/");
+
+        assertThat(state(id("Plans"))).isEqualTo("ended");
+        bob.files().put("Plans/unsent", "secret").is(409);
+    }
+
+    @Test
+    void a_folder_and_its_copy_each_have_a_mount_of_their_own() {
+        SyncApp eve = eveWithCopyOfAdasPlans();
+        shareForEditing("Plans/");
+        names("");
+        shareForEditing(eve, "Plans/");
+        ada.files().delete("Plans/").is(204);
+        names("");
+        restoreFromTrash(ada, ada.name());
+
+        assertThat(bob.move("Plans (from " + eve.name() + ")", "Copy")).isEqualTo(201);
+
+        assertThat(names("")).contains("Plans/", "Copy/");
+        assertThat(targets("Plans")).containsExactly(ada.name() + "/Plans/");
+        assertThat(targets("Copy")).containsExactly(eve.name() + "/Plans/");
+    }
+
+    @Test
+    void a_shared_folder_can_return_to_where_its_copy_had_a_mount() {
+        write(ada, "Plans/file");
+        shareForEditing("Plans/");
+        names("");
+        removeBobFromGroup();
+        moveAndRestore(ada, ada.name(), "Plans/", team);
+        shareForEditing("Plans/");
+        names("");
+        ada.files().delete("Plans/").is(204);
+
+        ada.browser().post(FILES + teamFolder + "Plans/?move=Plans/&space=" + ada.name()).ok();
+
+        assertThat(names("")).filteredOn(name -> name.startsWith("Plans")).hasSize(1);
+    }
+
+    @Test
     void a_share_with_the_same_number_does_not_pass_for_a_restricted_folder() {
         SyncApp manager = SyncApp.invite(admin, "manager");
         admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + manager.name() + "?role=manager");
@@ -282,8 +332,9 @@ class MountsTest extends TwoPeople {
                 .ok().text("Group").orElseThrow();
 
         assertThat(names(teamFolder)).isEmpty();
+        assertThat(names("Staff/")).containsOnly("copied");
         admin.ok("PUT", "/api/admin/accounts/" + group + "/members/" + bob.name());
-        assertThat(targets("Staff")).containsExactly(group + "/");
+        assertThat(targets("Staff")).containsExactlyInAnyOrder(ada.name() + "/Staff/", group + "/");
     }
 
     private SyncApp eveWithCopyOfAdasPlans() {
@@ -303,6 +354,12 @@ class MountsTest extends TwoPeople {
 
     private Set<String> names(String folder) {
         return bob.list(folder, TAG).keySet();
+    }
+
+    private String id(String name) {
+        return bob.browser().get(MOUNTS).ok().documents("Mounts").stream()
+                .filter(mount -> mount.text("Name").orElseThrow().equals(name)).findFirst()
+                .flatMap(mount -> mount.text("Id")).orElseThrow();
     }
 
     private String state(String id) {

@@ -31,7 +31,7 @@ class UpgradeOfMountsTest {
               FROM entry, account WHERE entry BETWEEN 11 AND 15 AND name = 'bob';
             INSERT INTO share (space, entry, subject, id, created_at)
             SELECT space, entry, subject, gen_random_uuid(), now() FROM "right" WHERE entry BETWEEN 11 AND 15""";
-    /** Carl, whose space sorts first, has a copy of Ada's folder with the same number, and shared it later. */
+    /** Carl has a copy of Ada's folder with the same number, and shares it with Bob too. */
     private static final String COPY = """
             SET LOCAL search_path = directory;
             INSERT INTO account (name, display_name, is_group, is_administrator) VALUES ('carl', 'Carl', false, false);
@@ -42,7 +42,7 @@ class UpgradeOfMountsTest {
             INSERT INTO "right" SELECT -1, entry, subject, true, true, true, false, false, false
               FROM share WHERE entry = 11;
             INSERT INTO share (space, entry, subject, id, created_at)
-            SELECT -1, entry, subject, gen_random_uuid(), now() + interval '1 day' FROM share WHERE entry = 11""";
+            SELECT -1, entry, subject, gen_random_uuid(), now() FROM share WHERE entry = 11""";
 
     @Test
     void keeps_the_marks_and_numbers_in_the_names() {
@@ -53,12 +53,12 @@ class UpgradeOfMountsTest {
     }
 
     @Test
-    void of_two_folders_with_one_number_mounts_the_first_shared() {
+    void mounts_both_of_two_folders_with_one_number() {
         List<String> spaces = afterUpgrade(ROWS + ";" + COPY, """
                 SELECT space.name FROM directory.mount JOIN directory.space ON space.space = target_space
                  WHERE target = 11""");
 
-        assertThat(spaces).containsExactly("ada");
+        assertThat(spaces).containsExactlyInAnyOrder("ada", "carl");
     }
 
     private static List<String> afterUpgrade(String oldRows, String query) {
