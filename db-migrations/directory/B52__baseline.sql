@@ -903,6 +903,7 @@ CREATE TABLE directory.entry (
     default_lock_mode text             CHECK (default_lock_mode IN ('GOVERNANCE', 'COMPLIANCE')),
     default_lock_days integer          CHECK (default_lock_days > 0),
     is_lock_in_years  boolean          NOT NULL DEFAULT false,
+    copy_mark         bigint,
     PRIMARY KEY (entry, space),
     FOREIGN KEY (space, parent) REFERENCES directory.entry (space, entry),
     CHECK ((version IS NULL) = (right(key, 1) = '/')),
@@ -950,6 +951,8 @@ COMMENT ON COLUMN directory.entry.has_object_lock IS 'Whether versions can be lo
 COMMENT ON COLUMN directory.entry.default_lock_mode IS 'Mode of the bucket''s default retention; null: it has none';
 COMMENT ON COLUMN directory.entry.default_lock_days IS 'For how long the default retention locks new versions';
 COMMENT ON COLUMN directory.entry.is_lock_in_years IS 'Whether the client gave that period in years of 365 days';
+COMMENT ON COLUMN directory.entry.copy_mark IS
+    'Tells a copy apart from the entry with its number in another space, for sync apps; null: never needed';
 
 -- A move deletes its rows before it commits, so other transactions always find the table empty.
 CREATE TABLE directory.moved_entry (
@@ -2715,14 +2718,14 @@ COMMENT ON FUNCTION directory.has_waiting_rows(integer) IS
     'Whether a space has changes that its totals and the positions in its log do not include yet';
 
 CREATE FUNCTION directory.describe_entry(of_space integer, of_entry bigint)
-RETURNS TABLE (created_at timestamptz, stored_at timestamptz, properties text, total_bytes bigint, total_files bigint,
-               total_tag bigint, total_changed_at timestamptz, is_behind boolean)
+RETURNS TABLE (created_at timestamptz, stored_at timestamptz, copy_mark bigint, properties text, total_bytes bigint,
+               total_files bigint, total_tag bigint, total_changed_at timestamptz, is_behind boolean)
 LANGUAGE plpgsql STABLE STRICT ROWS 1
 SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
 #variable_conflict use_column
 BEGIN
     RETURN QUERY
-    SELECT created_at, stored_at,
+    SELECT created_at, stored_at, copy_mark,
            COALESCE((SELECT properties::text FROM directory.dead_properties
                       WHERE space = of_space AND entry = of_entry), '{}'),
            total.*, version IS NULL AND directory.has_waiting_rows(of_space)

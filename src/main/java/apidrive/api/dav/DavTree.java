@@ -137,7 +137,7 @@ record DavTree(DavQueries queries, Caller caller) {
     }
 
     private static Resource virtual(FilePath folder) {
-        return new Resource(folder, 0, Rights.NONE, NO_DATE, Optional.empty(), Map.of(), List.of(), Optional.empty(),
-                true, false);
+        return new Resource(folder, 0, Optional.empty(), Rights.NONE, NO_DATE, Optional.empty(), Map.of(), List.of(),
+                Optional.empty(), true, false);
     }
 }

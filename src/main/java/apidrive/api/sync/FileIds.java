@@ -3,6 +3,7 @@ package apidrive.api.sync;
 import java.util.function.Supplier;
 
 import apidrive.common.wire.NodeId;
+import apidrive.directory.protocols.dav.Resource;
 import apidrive.http.Answer;
 import com.google.common.base.Strings;
 import jakarta.servlet.http.HttpServletRequest;
@@ -20,8 +21,16 @@ public record FileIds(Supplier<NodeId> directory) {
     private static final String HEADER = "OC-FileId";
     private static final int MARK_DIGITS = 10;  // as in Nextcloud
 
-    /** Returns the id of an entry for the app that has sent a request. */
-    public String of(long number, HttpServletRequest http) {
+    /**
+     * Returns the id of an entry for the app that has sent a request. The desktop app also gets the mark of a copy. It
+     * would otherwise take the copy for the renamed original, and send its waiting edits to whoever has the copy.
+     */
+    public String of(Resource entry, HttpServletRequest http) {
+        return entry.copyMark().filter(_ -> SyncCall.isFromDesktop(http)).map(mark -> entry.id() + "oc" + mark)
+                .orElseGet(() -> of(entry.id(), http));
+    }
+
+    private String of(long number, HttpServletRequest http) {
         return SyncCall.isFromDesktop(http) ? Long.toString(number) : Strings.padStart(Long.toString(number), 8, '0')
                 + "oc" + directory.get().toString().replace("-", "").substring(0, MARK_DIGITS);
     }

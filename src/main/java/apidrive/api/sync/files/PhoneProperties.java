@@ -21,7 +21,7 @@ public record PhoneProperties(FileIds ids) implements PropertySource {
 
     @Override
     public Map<String, Property> properties(TreeRequest request) {
-        return Map.of("oc:id", entry -> Optional.of(ids.of(entry.resource().id(), request.http())),
+        return Map.of("oc:id", entry -> Optional.of(ids.of(entry.resource(), request.http())),
                 LIVE_PHOTO, entry -> partner(entry)
                         .map(xml -> new Multistatus.Verbatim("<%1$s>%2$s</%1$s>".formatted(LIVE_PHOTO, xml))),
                 "nc:hidden", entry -> Optional.of(partner(entry).isPresent() && isFilm(entry)));

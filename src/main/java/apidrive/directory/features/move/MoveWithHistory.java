@@ -103,7 +103,8 @@ public final class MoveWithHistory {
                             'parent', %s, 'key', moved.entry || CASE WHEN found.version IS NULL THEN '/' ELSE '' END)
                        ELSE jsonb_build_object('parent', %s) END) AS copy
                 ON CONFLICT (entry, space) DO UPDATE
-               SET (created_at, stored_at, attributes) = (excluded.created_at, excluded.stored_at, excluded.attributes)
+               SET (created_at, stored_at, attributes, copy_mark) = (
+                    excluded.created_at, excluded.stored_at, excluded.attributes, excluded.copy_mark)
             """.formatted(ROOT.formatted("source", "trash/"), ROOT.formatted("target", "trash/"),
             RENUMBERED.formatted("found.parent"));
     /** The placeholders are the table, its column with the entry, a condition, and further columns that change. */

@@ -9,14 +9,18 @@ import java.util.UUID;
 
 import apidrive.common.sql.Sql;
 
-/** Writes the contents, entries, versions and properties of a {@link MovedTree} into its target. */
+/**
+ * Writes the contents, entries, versions and properties of a {@link MovedTree} into its target, and marks the entries
+ * in its source as copies.
+ */
 final class MovedRows {
     static final int BATCH = 5_000;  // contents in memory
     /** The versions that the mover may see, and that the target lacks. */
     private static final String WITH_VERSIONS = MovedTree.WITH_MOVED + """
             , entries AS NOT MATERIALIZED (
                 SELECT * FROM moved, LATERAL (
-                       SELECT version, stored_at, created_at, attributes, is_explicit, versioning, is_from_s3
+                       SELECT version, stored_at, created_at, attributes, is_explicit, versioning, is_from_s3,
+                              copy_mark
                          FROM directory.entry WHERE space = source AND entry = old LIMIT 1) AS original),
             versions AS NOT MATERIALIZED (
                 SELECT target, moved.entry AS file, found.* FROM moved, LATERAL (
@@ -35,14 +39,14 @@ final class MovedRows {
             , written AS (
                 INSERT INTO directory.entry AS back (space, entry, parent, key, version, stored_at, created_at,
                                                      placed_at, moved_at, attributes, is_explicit, versioning,
-                                                     is_from_s3)
+                                                     is_from_s3, copy_mark)
                 SELECT target, entry, parent, key, version, stored_at, created_at, now, moved_at, attributes,
-                       is_explicit, versioning, is_from_s3
+                       is_explicit, versioning, is_from_s3, copy_mark
                   FROM entries
                     ON CONFLICT (entry, space) DO UPDATE
-                   SET (parent, key, version, stored_at, attributes, is_explicit, versioning) = (
+                   SET (parent, key, version, stored_at, attributes, is_explicit, copy_mark, versioning) = (
                         excluded.parent, excluded.key, excluded.version, excluded.stored_at, excluded.attributes,
-                        excluded.is_explicit,
+                        excluded.is_explicit, excluded.copy_mark,
                            CASE WHEN back.has_object_lock THEN 'ENABLED' ELSE excluded.versioning END),
                        moved_at = GREATEST(back.moved_at, excluded.moved_at)),
             properties AS (
@@ -56,6 +60,11 @@ final class MovedRows {
             SELECT target, file, version, content, media_type, headers, metadata, stored_at, mtime, executable,
                    modified_by, replaced_at, s3_id, s3_tags, s3_checksum, first_at, retired_at, sender, btime
               FROM versions""";
+    /** A sync app must not take what stays behind, once it is restored, for the entries that have left. */
+    private static final String MARK_COPIES = MovedTree.WITH_MOVED + """
+            UPDATE directory.entry SET copy_mark = (SELECT nextval('directory.entry_entry_seq'))
+             WHERE ctid = ANY (ARRAY(
+                   SELECT (SELECT ctid FROM directory.entry WHERE space = source AND entry = old) FROM moved))""";
 
     @FunctionalInterface
     interface BatchStep {
@@ -71,6 +80,7 @@ final class MovedRows {
             ReturningEntries.prepare(tree);
         }
         Sql.run(tree.target().connection(), WRITE, tree.values());
+        Sql.run(tree.target().connection(), MARK_COPIES, tree.values());
     }
 
     static void addContents(MovedTree tree) throws SQLException {

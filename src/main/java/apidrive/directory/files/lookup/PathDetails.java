@@ -19,12 +19,13 @@ import apidrive.directory.files.log.FolderTotal;
 /**
  * A visible file or folder with all that a listing shows of it, from one statement.
  *
+ * @param copyMark   tells it apart from entries with its number in other spaces; empty for most
  * @param properties its dead properties of WebDAV as JSON; parsed, they can take ten times the memory
  * @param total      what a folder contains; empty for a file, and unless the caller may see all of it
  * @param isCurrent  false if the totals of a folder's space lack changes
  */
-public record PathDetails(PathState state, Instant createdAt, Instant storedAt, String properties,
-        Optional<FolderTotal> total, boolean isCurrent) {
+public record PathDetails(PathState state, Instant createdAt, Instant storedAt, Optional<Long> copyMark,
+        String properties, Optional<FolderTotal> total, boolean isCurrent) {
     /** How many numbers to pass to {@link #findByIds} at a time. The details of one file can take 50 KB. */
     public static final int BATCH = 32;
 
@@ -70,13 +71,13 @@ public record PathDetails(PathState state, Instant createdAt, Instant storedAt, 
 
     /** Changes that were committed after the request began need not be included. */
     private PathDetails asCurrent() {
-        return new PathDetails(state, createdAt, storedAt, properties, total, true);
+        return new PathDetails(state, createdAt, storedAt, copyMark, properties, total, true);
     }
 
     private static PathDetails read(ResultSet row, PathState state) throws SQLException {
         boolean hasTotal = state.found().path().isFolder() && state.found().inherited().has(Right.SEE);
         return new PathDetails(state, Instants.instant(row, "created_at"), Instants.instant(row, "stored_at"),
-                row.getString("properties"),
+                Optional.ofNullable(row.getObject("copy_mark", Long.class)), row.getString("properties"),
                 hasTotal ? Optional.of(FolderTotal.of(row)) : Optional.empty(), !row.getBoolean("is_behind"));
     }
 }

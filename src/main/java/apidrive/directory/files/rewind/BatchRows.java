@@ -77,11 +77,15 @@ final class BatchRows {
             DELETE FROM directory.trash WHERE ctid = ANY (ARRAY(
                 SELECT (SELECT ctid FROM directory.trash WHERE space = ? AND entry = id)
                   FROM unnest(?::bigint[]) AS id))""";
-    /** A folder that was deleted for good gets its number again, so that the places in it stay valid. */
+    /**
+     * A folder that was deleted for good gets its number again, so that the places in it stay valid. It is marked as a
+     * copy, because the original may have moved to another space.
+     */
     private static final String CREATE_FOLDERS = """
-            INSERT INTO directory.entry (entry, parent, key, space, stored_at, created_at)
-            SELECT step.*, given.space, now, GREATEST(now, (SELECT max(until) FROM directory.place
-                                                             WHERE space = given.space AND entry = step.entry))
+            INSERT INTO directory.entry (entry, parent, key, space, copy_mark, stored_at, created_at)
+            SELECT step.*, given.space, nextval('directory.entry_entry_seq'), now,
+                   GREATEST(now, (SELECT max(until) FROM directory.place
+                                   WHERE space = given.space AND entry = step.entry))
               FROM unnest(?::bigint[], ?::bigint[], ?::text[]) AS step (entry, parent, key),
                    (SELECT ?::integer, ?::timestamptz) AS given (space, now)""";
     /** In a bucket with versioning, the replaced version does not retire. Returns what each file adds to the quota. */

@@ -16,6 +16,7 @@ import apidrive.directory.files.version.FileVersion;
  * A file or folder as WebDAV shows it.
  *
  * @param id           the number of its entry, which stays the same when it is moved or written
+ * @param copyMark     tells it apart from entries with its number in other spaces; empty for most
  * @param rights       the caller's rights to it
  * @param createdAt    when a client says that it has created the file; otherwise when the entry was created
  * @param version      the current version of a file; empty for a folder
@@ -25,9 +26,9 @@ import apidrive.directory.files.version.FileVersion;
  * @param isCurrent    false if the total may lack changes that were committed before the request
  * @param isBesideFile whether it is a folder in a listing that also has a file of its name
  */
-public record Resource(FilePath path, long id, Rights rights, Instant createdAt, Optional<FileVersion> version,
-        Map<String, String> properties, List<Lock> locks, Optional<FolderTotal> total, boolean isCurrent,
-        boolean isBesideFile) {
+public record Resource(FilePath path, long id, Optional<Long> copyMark, Rights rights, Instant createdAt,
+        Optional<FileVersion> version, Map<String, String> properties, List<Lock> locks, Optional<FolderTotal> total,
+        boolean isCurrent, boolean isBesideFile) {
     public Resource {
         createdAt = version.flatMap(file -> file.stat().createdAt()).orElse(createdAt);
     }
@@ -47,8 +48,8 @@ public record Resource(FilePath path, long id, Rights rights, Instant createdAt,
     }
 
     public Resource withTotal(FolderTotal other) {
-        return new Resource(path, id, rights, createdAt, version, properties, locks, Optional.of(other), isCurrent,
-                isBesideFile);
+        return new Resource(path, id, copyMark, rights, createdAt, version, properties, locks, Optional.of(other),
+                isCurrent, isBesideFile);
     }
 
     /** The {@linkplain PageLimit#bytes(String) bytes} of the name, the properties and the locks. */

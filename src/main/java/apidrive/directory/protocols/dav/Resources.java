@@ -39,7 +39,7 @@ public final class Resources {
                    page.version IS NULL AND (SELECT true FROM directory.entry
                                               WHERE space = page.space AND parent = page.parent
                                                 AND key = left(page.key, -1) AND key <> '') AS is_beside_file,
-                   current.*, total.*, granted.*
+                   page.copy_mark, current.*, total.*, granted.*
               FROM (SELECT * FROM directory.entry
                      WHERE space = ? AND parent = ? AND key > ? AND key <> '/' ORDER BY key LIMIT ?) AS page
               %s
@@ -175,13 +175,15 @@ public final class Resources {
 
     private static Resource resource(PathDetails details, List<Lock> locks) {
         Found found = details.state().found();
-        return new Resource(found.path(), found.last(), found.rights(), details.createdAt(), details.state().version(),
-                FileRows.metadata(details.properties()), locks, details.shownTotal(), details.isCurrent(), false);
+        return new Resource(found.path(), found.last(), details.copyMark(), found.rights(), details.createdAt(),
+                details.state().version(), FileRows.metadata(details.properties()), locks, details.shownTotal(),
+                details.isCurrent(), false);
     }
 
     private static Resource child(ResultSet row, FilePath path, Rights inherited, List<Lock> locks, boolean isCurrent)
             throws SQLException {
-        return new Resource(path, row.getLong("entry"), inherited.or(Rights.of(row)), Instants.instant(row, 2),
+        return new Resource(path, row.getLong("entry"), Optional.ofNullable(row.getObject("copy_mark", Long.class)),
+                inherited.or(Rights.of(row)), Instants.instant(row, 2),
                 path.isFolder() ? Optional.empty() : Optional.of(FileRows.version(row, path.name())),
                 FileRows.metadata(row.getString(3)), LockRows.covering(locks, path),
                 path.isFolder() ? Optional.of(FolderTotal.of(row).withNewTagUnless(isCurrent)) : Optional.empty(),

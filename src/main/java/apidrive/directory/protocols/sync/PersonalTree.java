@@ -275,7 +275,7 @@ public final class PersonalTree {
                 : caller.limit().within(layout.top(), List.of(own.entry()), Rights.ALL);
         FolderTotal total = mounts.addTo(layout.top(), own.isEncrypted() ? FolderTotal.EMPTY : own.total())
                 .withNewTagUnless(mounts.isCurrent());
-        return new Resource(layout.top(), own.entry(), rights, own.createdAt(), Optional.empty(), Map.of(), List.of(),
-                Optional.of(total), mounts.isCurrent(), false);
+        return new Resource(layout.top(), own.entry(), Optional.empty(), rights, own.createdAt(), Optional.empty(),
+                Map.of(), List.of(), Optional.of(total), mounts.isCurrent(), false);
     }
 }

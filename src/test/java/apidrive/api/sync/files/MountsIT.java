@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
+import apidrive.api.sync.SyncApp;
 import apidrive.api.sync.SyncedComputer;
 import apidrive.testing.TestAccounts;
 import apidrive.testing.TestFiles;
@@ -53,6 +54,27 @@ class MountsIT extends TwoPeople {
         assertThat(top.resolve("Office/Project/inner/other")).hasContent("edited by Ada");
         assertThat(Files.getAttribute(top.resolve("Office/Our rules/inner/rule"), "unix:ino")).isEqualTo(before);
         assertThat(bob.browser().get(TestFiles.FILES + bob.name() + "/Office/").ok().documents("Entries")).isEmpty();
+    }
+
+    @Test
+    void unsent_files_do_not_follow_an_id_into_a_copy() throws Exception {
+        SyncApp eve = SyncApp.invite(admin, "eve");
+        admin.ok("PUT", "/api/admin/accounts/" + team + "/members/" + eve.name());
+        write(eve, "Pay/inner/copied");
+        moveAndRestore(eve, eve.name(), "Pay/", team);
+        ada.browser().post(TestFiles.FILES + teamFolder + "Pay/?move=Pay/&space=" + ada.name()).ok();
+        List<String> rights = List.of("read", "add", "change", "delete");
+        TestFiles.share(ada.browser(), ada.name() + "/Pay/", "With", bob.name(), "Rights", rights);
+        laptop.sync();
+        Files.writeString(top.resolve("Pay/inner/secret"), "not sent yet");
+        ada.files().delete("Pay/").is(204);
+        TestFiles.share(eve.browser(), eve.name() + "/Pay/", "With", bob.name(), "Rights", rights);
+
+        laptop.trySync();
+        laptop.trySync();
+
+        assertThat(eve.files().status("GET", "Pay/inner/secret")).isEqualTo(404);
+        assertThat(top.resolve("Pay/inner/secret")).hasContent("not sent yet");
     }
 
     /** The journal has plain numbers, as that of 1.0.0-rc.1. With other ids, the edit would go to the old path. */
