@@ -5,7 +5,7 @@
 
   <groupId>apidrive</groupId>
   <artifactId>apidrive</artifactId>
-  <version>1.0.0-rc.1</version>
+  <version>1.0.0</version>
   <packaging>war</packaging>
   <name>API Drive</name>
   <description>A distributed hard drive that deploys as a WAR and keeps its chunks in PostgreSQL</description>
