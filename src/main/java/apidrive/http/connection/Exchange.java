@@ -193,7 +193,11 @@ final class Exchange implements BodyOwner, AsyncListener {
     @Override
     public void onError(AsyncEvent event) {
         stopRoute();
-        update(NOTHING);
+        update(() -> {
+            if (progress.is(State.RUNNING)) {
+                end.abort();  // otherwise the container would answer 200 for the route that has not ended
+            }
+        });
         complete();  // otherwise the container would send its error page
     }
 
