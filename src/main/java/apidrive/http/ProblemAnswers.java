@@ -35,14 +35,13 @@ import org.slf4j.LoggerFactory;
 public final class ProblemAnswers {
     /** A request attribute: unlike the store of a chunk, the request may have another result if it is repeated. */
     public static final String CHANGES_DIRECTORY = "apidrive.changes-directory";
-    /** The {@code Retry-After} of a 503 whose cause names no time (RFC 9110 §10.2.3). */
-    public static final Duration DEFAULT_RETRY = Duration.ofSeconds(1);
     private static final Logger LOG = LoggerFactory.getLogger(ProblemAnswers.class);
     private static final String PROBLEM_JSON = "application/problem+json";
     /** The part of a path that may be logged: an id or name that follows can give access to data. */
     private static final Pattern ROUTE = Pattern.compile("/api/[a-z]+/[a-z-]+");
     /** The paths of the native API. */
     private static final Pattern NATIVE = Pattern.compile("/(api|health|s)/", Pattern.CASE_INSENSITIVE);
+    private static final Duration DEFAULT_RETRY = Duration.ofSeconds(1);  // for a 503 whose cause names no time
 
     private ProblemAnswers() {
     }

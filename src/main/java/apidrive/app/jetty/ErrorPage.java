@@ -1,6 +1,5 @@
 package apidrive.app.jetty;
 
-import apidrive.http.ProblemAnswers;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
@@ -17,13 +16,16 @@ import org.eclipse.jetty.util.Callback;
  * parse the request line, and the client's next request on the connection would get no answer.
  */
 public final class ErrorPage extends ErrorHandler {
+    /** For the 503 with which Jetty refuses new requests while the server stops (RFC 9110 §10.2.3). */
+    private static final int RETRY_SECONDS = 5;
+
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
         if (!request.getConnectionMetaData().isPersistent()) {
             response.getHeaders().put(HttpFields.CONNECTION_CLOSE);
         }
-        if (response.getStatus() == HttpStatus.SERVICE_UNAVAILABLE_503) {  // the server is stopping
-            response.getHeaders().put(HttpHeader.RETRY_AFTER, ProblemAnswers.DEFAULT_RETRY.toSeconds());
+        if (response.getStatus() == HttpStatus.SERVICE_UNAVAILABLE_503) {
+            response.getHeaders().put(HttpHeader.RETRY_AFTER, RETRY_SECONDS);
         }
         return super.handle(new Request.Wrapper(request) {
             @Override

@@ -62,7 +62,7 @@ class ErrorPageTest {
         handler.shutdown();
 
         assertThat(answersTo("GET /a HTTP/1.1\r\nHost: a" + CLOSE + "\r\n")).startsWith("HTTP/1.1 503")
-                .contains("\r\nRetry-After: 1\r\n");
+                .contains("\r\nRetry-After: 5\r\n");
     }
 
     /** Returns all that the server sends until it closes the connection. */
