@@ -35,7 +35,6 @@ final class Cluster implements AutoCloseable {
     private static final Duration SYNC_AFTER = Duration.ofSeconds(8);
 
     private final Path folder;
-    private final Build build;
     private final PeerLinks links;
     private final List<ClusterNode> nodes = new ArrayList<>();
     private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
@@ -47,7 +46,6 @@ final class Cluster implements AutoCloseable {
      */
     Cluster(Path folder, int size, boolean isClosed, Build build) throws IOException {
         this.folder = folder;
-        this.build = build;
         this.links = new PeerLinks(size);
         for (int number = 0; number < size; number++) {
             nodes.add(new ClusterNode(number, folder.resolve("node-" + number), build, links,
@@ -79,7 +77,7 @@ final class Cluster implements AutoCloseable {
         return hold.compareTo(DETECTION_TIME) > 0 ? hold : DETECTION_TIME;
     }
 
-    /** Starts all nodes and, if the build supports networks, waits until they know each other. */
+    /** Starts all nodes, and waits until they know each other. */
     void start() throws Exception {
         for (ClusterNode node : nodes) {
             node.start();
@@ -87,9 +85,7 @@ final class Cluster implements AutoCloseable {
         for (ClusterNode node : nodes) {
             awaitStarted(node);
         }
-        if (build.isNetworked()) {
-            awaitMembership(Duration.ofSeconds(60));
-        }
+        awaitMembership(Duration.ofSeconds(60));
     }
 
     List<ClusterNode> nodes() {

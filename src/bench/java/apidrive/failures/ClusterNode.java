@@ -96,8 +96,9 @@ final class ClusterNode {
                 "--data", data().toString()));
         all.putAll(overrides);
         starts++;
-        process = WarProcess.start(List.of(), folder.resolve("log-" + starts), build.war(),
-                build.supportedArguments(all));
+        String[] arguments = all.entrySet().stream().flatMap(option -> Stream.of(option.getKey(), option.getValue()))
+                .toArray(String[]::new);
+        process = WarProcess.start(List.of(), folder.resolve("log-" + starts), build.war(), arguments);
     }
 
     /** Waits until the node reports that it is ready. */

@@ -48,9 +48,9 @@ public final class Failures implements Callable<Integer> {
         }
         System.out.println("--seed " + seed + " --nodes " + nodes + " --minutes " + minutes);
         Path folder = Files.createTempDirectory("apidrive-failures");
-        Build build = Build.of(war.toAbsolutePath(), folder);
+        Build build = new Build(war.toAbsolutePath());
         boolean isUpgrade = previous != null;
-        Build first = isUpgrade ? Build.of(previous.toAbsolutePath(), folder) : build;
+        Build first = isUpgrade ? new Build(previous.toAbsolutePath()) : build;
         if (!isUpgrade) {
             System.out.println("no --previous build: rolling restarts use the same build");
         } else if (!build.hasSameSchemaAs(first)) {

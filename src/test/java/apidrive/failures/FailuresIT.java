@@ -28,9 +28,9 @@ class FailuresIT {
     void faults_never_lose_or_corrupt_acknowledged_chunks() throws Exception {
         long seed = Long.getLong("apidrive-test.seed", System.nanoTime());
         System.out.println("FailuresIT: -Dapidrive-test.seed=" + seed);
-        Build build = Build.of(Path.of(System.getProperty("apidrive-test.war")), folder);
+        Build build = new Build(Path.of(System.getProperty("apidrive-test.war")));
         String previous = System.getProperty("apidrive-test.previous", "");
-        Build first = previous.isEmpty() ? build : Build.of(Path.of(previous), folder);
+        Build first = previous.isEmpty() ? build : new Build(Path.of(previous));
         try (Cluster cluster = new Cluster(folder, 3, seed % 2 == 0, first)) {
             cluster.start();
             try (FaultRun run = new FaultRun(cluster, seed, HOLD, PAUSE, System.out)) {
